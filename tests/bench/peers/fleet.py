@@ -1,4 +1,4 @@
-"""Starts hosts with Debian's OpenSSH server on loopback ports. Each has its own files, users and processes."""
+"""Starts hosts with Debian's OpenSSH server on loopback addresses. Each server has its own files, users and processes."""
 
 import os
 import signal
@@ -9,40 +9,67 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from processes import Service, family, free_port
+from tasuki_server import Json
 from tools_cache import made_by_script
 
 OPENSSH = Path(__file__).resolve().parents[3] / "tools" / "openssh"
 USER = "deploy"
 
+# OpenSSH listens on at most 16 addresses, one of which is 127.0.0.1.
+HOSTS_OF_A_SERVER = 15
+
 # Every client gets the same key exchange. OpenSSH 9's client would pick a far slower one than Tasuki does.
-SETTINGS = "HostKey /etc/ssh/host_key\nKexAlgorithms curve25519-sha256\n"
+SETTINGS = "HostKey /etc/ssh/host_key\nKexAlgorithms curve25519-sha256\nMaxStartups 100\n"
+
+# Begins a script, and sets $record to the file of the address at which it was reached.
+OWN_RECORD = "set -- $SSH_CONNECTION; record=/srv/$3"
 
 
 @dataclass(frozen=True)
 class Host:
     root: Path
+    address: str
     port: int
-    log: Path
-    listener: int
+
+    @property
+    def name(self) -> str:
+        return f"{self.address}:{self.port}"
+
+    @property
+    def record(self) -> Path:
+        return self.root / "srv" / self.address
 
 
 @dataclass(frozen=True)
 class Fleet:
     hosts: list[Host]
+    listeners: list[int]
     ssh: Path
     key: Path
     known_hosts: Path
 
-    def logins(self) -> int:
-        """How many logins the servers have accepted so far."""
-        return sum(host.log.read_text().count("Accepted publickey") for host in self.hosts)
-
     def disconnect(self) -> None:
         """Ends every connection at its server, so that each client has to log in again."""
-        listeners = [host.listener for host in self.hosts]
-        for process in set(family(*listeners)) - set(listeners):
+        for process in set(family(*self.listeners)) - set(self.listeners):
             with suppress(ProcessLookupError):
                 os.kill(process, signal.SIGKILL)
+
+    def dead_hosts(self, count: int) -> list[str]:
+        """Names of known hosts at which nothing listens."""
+        names = [f"127.2.0.{number + 1}:{self.hosts[0].port}" for number in range(count)]
+        with self.known_hosts.open("a") as known:
+            known.write(f"[127.2.0.*]:{self.hosts[0].port} {self.key.with_suffix('.pub').read_text()}")
+        return names
+
+    def settings(self, groups: dict[str, list[str]], runbook: str) -> Json:
+        """Sections of tasuki.yml with the runner `fleet`, in which each group of hosts has its name as a tag."""
+        hosts = [{"names": names, "tags": {group: "yes"}} for group, names in groups.items()]
+        runner = {
+            "ssh": {"hosts": hosts, "known-hosts": str(self.known_hosts)},
+            "identities": {USER: {"user": USER, "key": f"file:{self.key}"}},
+            "runbooks": [runbook],
+        }
+        return {"runners": {"fleet": runner}, "outbound": {"allow-loopback": True}, "console": {"enabled": True}}
 
 
 def new_key(programs: Path, file: Path) -> str:
@@ -51,13 +78,14 @@ def new_key(programs: Path, file: Path) -> str:
     return file.with_suffix(".pub").read_text()
 
 
-def boot(programs: Path, root: Path, stack: ExitStack) -> Host:
-    port, log = free_port(), root.with_suffix(".log")
+def boot(programs: Path, root: Path, port: int, stack: ExitStack) -> int:
+    """Returns the id of the process that listens."""
+    log = root.with_suffix(".log")
     service = Service([OPENSSH / "host", programs, root.parent, root.name, str(port)], log)
     stack.callback(service.kill)
     service.await_ready(lambda: "Server listening" in log.read_text())
     _unshare, _shell, listener = family(service.process.pid)
-    return Host(root, port, log, listener)
+    return listener
 
 
 @contextmanager
@@ -65,17 +93,18 @@ def ssh_fleet(folder: Path, count: int) -> Iterator[Fleet]:
     """Needs root."""
     programs = made_by_script("openssh", "fetch")
     (folder / "sockets").mkdir(parents=True)
-    fleet = Fleet([], programs / "usr/bin/ssh", folder / "key", folder / "known_hosts")
+    fleet = Fleet([], [], programs / "usr/bin/ssh", folder / "key", folder / "known_hosts")
     login_key = new_key(programs, fleet.key)
     with ExitStack() as stack:
-        for number in range(count):
-            root = folder / f"host-{number}"
+        for number, first in enumerate(range(0, count, HOSTS_OF_A_SERVER)):
+            root, port = folder / f"server-{number}", free_port()
+            hosts = [Host(root, f"127.1.{number}.{n + 1}", port) for n in range(min(HOSTS_OF_A_SERVER, count - first))]
             (root / "etc/ssh/authorized").mkdir(parents=True)
             (root / "etc/ssh/authorized" / USER).write_text(login_key)
-            (root / "etc/ssh/sshd_config").write_text(SETTINGS)
+            (root / "etc/ssh/sshd_config").write_text(SETTINGS + "".join(f"ListenAddress {it.address}\n" for it in hosts))
             host_key = new_key(programs, root / "etc/ssh/host_key")
-            host = boot(programs, root, stack)
-            fleet.hosts.append(host)
+            fleet.listeners.append(boot(programs, root, port, stack))
+            fleet.hosts.extend(hosts)
             with fleet.known_hosts.open("a") as known:
-                known.write(f"[127.0.0.1]:{host.port} {host_key}")
+                known.writelines(f"[{host.address}]:{port} {host_key}" for host in hosts)
         yield fleet

@@ -1,65 +1,53 @@
-"""One script on 50 SSH hosts: Tasuki, Ansible and plain ssh, first on new connections and then on the open ones."""
+"""One script on 50 and on 500 SSH hosts: Tasuki, Ansible and plain ssh, each on new connections."""
 
 import json
 import subprocess
-import sys
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
-from comparison import Options, compare, expect, print_times, timed
-from fleet import USER, Fleet, Host, ssh_fleet
+from comparison import Options, compare, expect, timed
+from fleet import OWN_RECORD, USER, Fleet, Host, ssh_fleet
 from playbooks import Ansible
 from processes import await_value
-from tasuki_server import OWNER, Json, TasukiServer, tasuki_server
+from tasuki_server import Json, TasukiServer, runbook, tasuki_server
 
 Work = Callable[[], object]
 
-HOSTS = 50
+SIZES = (50, 500)
 AT_ONCE = 50
-SCRIPT = "echo ran >>/srv/runs && uname -n"
-
-RUNBOOK = f"""\
-runbook: every-host
-title: Run one script on every host
-category: batch
-owner: "{OWNER}"
-target: none
-lock: fleet
-steps:
-  - {{ id: fleet, action: script.hosts, with: {{ runner: fleet }} }}
-  - id: hosts
-    gate: Run the script on every host?
-    foreach: {{ in: steps.fleet.hosts, as: host, at-most: {AT_ONCE}, max: {HOSTS} }}
-    steps:
-      - id: append
-        action: script.run
-        with: {{ runner: fleet, host: "${{host}}", script: "{SCRIPT}" }}
-        undo: {{ none: The line does no harm. }}
-"""
+SCRIPT = f"{OWN_RECORD}; echo ran >>$record && uname -n"
 
 
-def settings(fleet: Fleet) -> Json:
-    runner = {
-        "ssh": {"hosts": [f"127.0.0.1:{host.port}" for host in fleet.hosts], "known-hosts": str(fleet.known_hosts)},
-        "identities": {USER: {"user": USER, "key": f"file:{fleet.key}"}},
-        "runbooks": ["every-host"],
-    }
-    return {"runners": {"fleet": runner}, "outbound": {"allow-loopback": True}}
+def every_host(script: str, undo: object, **pace: object) -> dict[str, str]:
+    """A runbook that runs the script on the hosts of the group that its parameter names."""
+    change = {"runner": "fleet", "host": "${host}", "script": script}
+    return runbook(
+        "every-host",
+        target="none",
+        lock="fleet",
+        parameters={"group": {"type": "string"}},
+        steps=[
+            {"id": "fleet", "action": "script.hosts", "with": {"runner": "fleet", "tags": "${{params.group: 'yes'}}"}},
+            {
+                "id": "hosts",
+                "gate": "Run the script on every host?",
+                "foreach": {"in": "steps.fleet.hosts", "as": "host", "at-most": AT_ONCE, "max": 1000, **pace},
+                "steps": [{"id": "append", "action": "script.run", "with": change, "undo": undo}],
+            },
+        ],
+    )
 
 
-def is_finished(host: Host) -> bool:
-    """Whether the script has run, and Tasuki has removed its folder."""
-    return (host.root / "srv/runs").exists() and not any(host.root.glob("var/tmp/tasuki-*/*"))
-
-
-def with_tasuki(server: TasukiServer, fleet: Fleet) -> None:
-    run = server.start("every-host")
+def with_tasuki(server: TasukiServer, hosts: list[Host]) -> Json:
+    """Runs `every_host` on the group that is named after the number of its hosts."""
+    run = server.start("every-host", {"group": f"of-{len(hosts)}"})
     server.approve(run)
     # Asking for the run many times a second would load the server as no user does.
-    await_value(f"the scripts of {run}", lambda: all(map(is_finished, fleet.hosts)))
-    server.await_done(run)
+    await_value(f"the scripts of {run}", lambda: all(host.record.exists() for host in reversed(hosts)))
+    return server.await_done(run)
 
 
 def ssh_options(fleet: Fleet, folder: Path) -> list[str]:
@@ -74,21 +62,21 @@ def ssh_options(fleet: Fleet, folder: Path) -> list[str]:
         "UpdateHostKeys": "no",
         "ControlMaster": "auto",
         "ControlPersist": "5m",
-        "ControlPath": folder / "control-%p",
+        "ControlPath": folder / "control-%h",
     }
     return ["-F", "none", *(f"-o{name}={value}" for name, value in options.items())]
 
 
-def with_ssh(fleet: Fleet, folder: Path) -> None:
+def with_ssh(fleet: Fleet, hosts: list[Host], folder: Path) -> None:
     def run_on(host: Host) -> None:
-        command = [str(fleet.ssh), *ssh_options(fleet, folder), "-p", str(host.port), "127.0.0.1", SCRIPT]
+        command = [str(fleet.ssh), *ssh_options(fleet, folder), "-p", str(host.port), host.address, SCRIPT]
         subprocess.run(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, check=True)
 
     with ThreadPoolExecutor(AT_ONCE) as pool:
-        list(pool.map(run_on, fleet.hosts))
+        list(pool.map(run_on, hosts))
 
 
-def prepare_ansible(module: str, fleet: Fleet, folder: Path) -> Work:
+def prepare_ansible(module: str, fleet: Fleet, hosts: list[Host], folder: Path) -> Work:
     variables = {
         "ANSIBLE_SSH_EXECUTABLE": str(fleet.ssh),
         "ANSIBLE_SSH_ARGS": " ".join(ssh_options(fleet, folder)),
@@ -98,45 +86,35 @@ def prepare_ansible(module: str, fleet: Fleet, folder: Path) -> Work:
     }
     ansible = Ansible(folder / module, AT_ONCE, variables)
     inventory, playbook = folder / module / "inventory.ini", folder / module / "playbook.yml"
-    inventory.write_text("".join(f"{host.root.name}:{host.port} ansible_host=127.0.0.1\n" for host in fleet.hosts))
+    inventory.write_text("".join(f"{host.name}\n" for host in hosts))
     playbook.write_text(json.dumps([{"hosts": "all", "tasks": [{f"ansible.builtin.{module}": SCRIPT}]}]))
     return lambda: ansible.run(playbook, "--inventory", str(inventory))
 
 
-def checked(work: Work, fleet: Fleet) -> tuple[float, int]:
-    """Returns the seconds and the logins that the work took. The script must have run exactly once on each host."""
-    logins = fleet.logins()
+def checked(work: Work, fleet: Fleet, hosts: list[Host], folder: Path) -> float:
+    """Returns the seconds that the work took. The script must have run exactly once on each host."""
     seconds = timed(work)
-    for host in fleet.hosts:
-        runs = host.root / "srv/runs"
-        expect(f"the runs on {host.root.name}", runs.read_text(), "ran\n")
-        runs.unlink()
-    return seconds, fleet.logins() - logins
+    for host in hosts:
+        expect(f"the runs on {host.name}", host.record.read_text(), "ran\n")
+        host.record.unlink()
+    fleet.disconnect()
+    await_value("the end of ssh's connections", lambda: not any(folder.glob("control-*")))
+    return seconds
 
 
 def run(options: Options) -> None:
-    with (
-        ssh_fleet(options.folder / "hosts", HOSTS) as fleet,
-        tasuki_server(options, settings(fleet), {"every-host.yaml": RUNBOOK}) as server,
-    ):
-        works: dict[str, Work] = {
-            "Tasuki": partial(with_tasuki, server, fleet),
-            "Ansible, `raw`": prepare_ansible("raw", fleet, options.folder),
-            "Ansible, `shell`": prepare_ansible("shell", fleet, options.folder),
-            "`ssh`": partial(with_ssh, fleet, options.folder),
-        }
-        repeated: dict[str, list[float]] = {name: [] for name in works}
-
-        def twice(name: str) -> float:
-            first, logins = checked(works[name], fleet)
-            if logins < HOSTS:
-                raise RuntimeError(f"{name} logged in only {logins} times, so it still had open connections")
-            second, logins = checked(works[name], fleet)
-            print(f"{name}, repeated with {logins} logins: {second:.2f} s", file=sys.stderr)
-            repeated[name].append(second)
-            fleet.disconnect()
-            await_value("the end of ssh's connections", lambda: not any(options.folder.glob("control-*")))
-            return first
-
-        compare(f"one script on {HOSTS} hosts", {name: partial(twice, name) for name in works}, options)
-        print_times("again, on open connections", {name: times[-options.rounds :] for name, times in repeated.items()})
+    """Tasuki's first warm-up round is its first run after a start. The larger size needs no further one."""
+    with ssh_fleet(options.folder / "hosts", max(SIZES)) as fleet:
+        groups = {f"of-{size}": [host.name for host in fleet.hosts[:size]] for size in SIZES}
+        files = every_host(SCRIPT, {"none": "The line does no harm."})
+        with tasuki_server(options, fleet.settings(groups, "every-host"), files) as server:
+            for size in SIZES:
+                hosts = fleet.hosts[:size]
+                works: dict[str, Work] = {
+                    "Tasuki": partial(with_tasuki, server, hosts),
+                    "Ansible, `raw`": prepare_ansible("raw", fleet, hosts, options.folder),
+                    "Ansible, `shell`": prepare_ansible("shell", fleet, hosts, options.folder),
+                    "`ssh`": partial(with_ssh, fleet, hosts, options.folder),
+                }
+                sides = {name: partial(checked, work, fleet, hosts, options.folder) for name, work in works.items()}
+                compare(f"one script on {size} hosts", sides, options if size == SIZES[0] else replace(options, warm_ups=0))

@@ -12,6 +12,7 @@ from pathlib import Path
 import hosts
 import jobs
 import kills
+import rollout
 import steps
 from comparison import Options
 
@@ -19,6 +20,8 @@ WORKS: dict[str, Callable[[Options], None]] = {
     "steps": steps.measure,
     "jobs": jobs.measure,
     "hosts": hosts.run,
+    "growth": rollout.growth,
+    "mishaps": rollout.mishaps,
     "kills": kills.measure,
 }
 PARTS = {f"kills-{engine}": partial(kills.measure, names=[engine]) for engine in kills.ENGINES}

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import TypeVar
 
 T = TypeVar("T")
-PATIENCE = 600
+PATIENCE = 900
 PORTS = iter(random.sample(range(10_000, 20_000), 1_000))
 
 
@@ -23,14 +23,14 @@ def free_port() -> int:
             return int(server.getsockname()[1])
 
 
-def await_value(what: str, look: Callable[[], T | None]) -> T:
-    """Looks every 100 ms, and less often as time passes, so that looking takes little from what is timed."""
+def await_value(what: str, look: Callable[[], T | None], every: float = 0.1) -> T:
+    """Looks again after so many seconds, and less often as time passes, so that looking takes little from what is timed."""
     began = time.monotonic()
     while not (value := look()):
         waited = time.monotonic() - began
         if waited > PATIENCE:
             raise TimeoutError(f"gave up waiting for {what} after {PATIENCE} s")
-        time.sleep(min(0.5, max(0.1, waited / 30)))
+        time.sleep(max(every, min(0.5, waited / 30)))
     return value
 
 

@@ -10,12 +10,13 @@ import uuid
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from http import HTTPStatus
+from http.cookiejar import CookieJar
 from pathlib import Path
 from typing import Any
 from urllib.error import HTTPError
-from urllib.request import Request, urlopen
+from urllib.request import HTTPCookieProcessor, Request, build_opener, urlopen
 
-from comparison import Options
+from comparison import Options, expect
 from processes import Service, await_value, free_port
 
 Json = dict[str, Any]
@@ -29,6 +30,8 @@ class TasukiServer:
             (folder / "runbooks" / name).write_text(text)
         self.port, self.starter_health, self.worker_health = free_port(), free_port(), free_port()
         self.approver = f"tsk_{secrets.token_urlsafe(32)}"
+        self.cookies = CookieJar()
+        self.browser = build_opener(HTTPCookieProcessor(self.cookies))
         source, file = folder / "source.yml", folder / "tasuki.yml"
         source.write_text("".join(f"{key}: {json.dumps(value)}\n" for key, value in (self.defaults() | settings).items()))
         environment = {**os.environ, "XDG_CONFIG_HOME": str(folder)}
@@ -67,12 +70,22 @@ class TasukiServer:
             error.add_note(f"{path}: {error.read().decode()}")
             raise
 
+    def console(self, path: str) -> str:
+        """A page of the console, for the requester."""
+        if not self.cookies:
+            link = self.call("sign-in-links", self.requester, {})["url"]
+            self.browser.open(link, b"").close()
+        address = f"http://localhost:{self.port}/console/{path}"
+        with self.browser.open(address) as page:
+            expect("the page", page.url, address)
+            return str(page.read().decode())
+
     def start(self, runbook: str, parameters: Json | None = None) -> str:
         request = {"runbook": runbook, "parameters": parameters or {}, "mode": "execute", "reason": "A benchmark"}
         return str(self.call("runs", self.requester, request)["id"])
 
     def view(self, run: str) -> Json:
-        return dict(self.call(f"runs/{run}", self.requester)["view"])
+        return dict(self.call(f"runs/{run}?folded=true", self.requester)["view"])
 
     def await_rest(self, run: str) -> Json:
         """Waits until the run has ended or needs a user, and returns its view."""

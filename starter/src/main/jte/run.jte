@@ -1,4 +1,5 @@
 @import dev.tasuki.runs.view.run.RunFailure
+@import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.run.RunScreen
@@ -31,7 +32,9 @@
     <div class="stack">
       <div id="finding" class="stack" data-live>@template.run.finding(visit = visit, page = page, told = told)</div>
       <p id="outdated" class="banner waiting" role="alert" hidden><span>${words.text("web.outdated")} <a href="${visit.address()}">${words.text("web.outdated.show")}</a></span></p>
+      @if(!visit.query().get("item").isEmpty())<p class="banner busy"><span>${words.text("web.items.one")} <a href="${PagePaths.run(run.id())}">${words.text("web.items.back")}</a></span></p>@endif
       <div id="asked" class="stack" data-live data-shown="${page.shown()}">@template.run.asked(visit = visit, page = page)</div>
+      <div id="loops" class="stack" data-live>@template.run.loops(visit = visit, run = run)</div>
       <div id="record" class="stack" data-live>@template.run.record(words = words, run = run, told = told)</div>
       <div id="output" data-live>@template.run.output(words = words, page = page)</div>
       <div id="steps" data-live>@template.run.steps(words = words, page = page, told = told)</div>

@@ -3,6 +3,7 @@
 @import dev.tasuki.runs.view.parts.OpenApproval
 @import dev.tasuki.runs.view.asked.ApprovalCard
 @import dev.tasuki.runs.view.asked.CardRow
+@import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.form.ActionForm
@@ -31,6 +32,14 @@
         <li><p>${card.lead()}</p></li>
       @endfor
     </ol>
+    @if(!question.loops().isEmpty())
+      <div>
+        @for(var row : card.rows())
+          @if(row.isAboutLoops())<p><span class="muted">${row.label()}:</span> ${row.text()}</p>@endif
+        @endfor
+        @if(!run.loops().isEmpty())<p><a href="${PagePaths.items(run.id(), "")}">${words.text("web.items.all")}</a></p>@endif
+      </div>
+    @endif
     @template.parts.scripts(scripts = card.scripts())
     <details class="more" id="details-${question.gate()}">
       <summary>${words.text("web.details")}</summary>
@@ -49,7 +58,7 @@
     </details>
   </div>
   <div class="quorum">
-    @template.run.rows(rows = card.rows().stream().filter(row -> row.place() != CardRow.Place.DETAIL).toList())
+    @template.run.rows(rows = card.rows().stream().filter(row -> row.place() != CardRow.Place.DETAIL && !row.isAboutLoops()).toList())
   </div>
   @if(!actions.isEmpty())
     <footer>@template.parts.actions(visit = visit, forms = actions, atOnce = FixOffer.isApprovedAtOnce(run, question) ? "approve" : "")</footer>

@@ -8,7 +8,7 @@
 !{var words = visit.words(); var run = page.run(); var asks = !page.shown().isEmpty();}
 <section class="card pad finding">
   <div>
-    <h2 class="kind">${words.text(run.changes().isEmpty() ? "web.run.finding" : "web.finding.before")}@if(!card.alert().isEmpty()) · ${words.text("web.finding.of", card.alert())}@endif</h2>
+    <h2 class="kind">${words.text(run.changeCount() == 0 ? "web.run.finding" : "web.finding.before")}@if(!card.alert().isEmpty()) · ${words.text("web.finding.of", card.alert())}@endif</h2>
     @if(!card.harm().isEmpty())<p class="${RunFailure.isPast(run) ? "muted" : "harm"} ${asks ? "clamped" : ""}">${words.withLocalTimes(card.harm())}</p>@endif
     <p class="cause written ${asks ? "clamped" : ""}">${words.withLocalTimes(card.cause())}</p>
   </div>

@@ -24,6 +24,9 @@
       </li>
     @endfor
   </ol>
+  @if(page.run().leftOut().isPresent())
+    <p class="row muted"><span>${words.text("web.items.folded")} <a href="${PagePaths.items(page.run().id(), "")}">${words.text("web.items.all")}</a></span></p>
+  @endif
   @for(var note : told.notes())
     <p class="row muted sentence">${note}</p>
   @endfor

@@ -33,6 +33,11 @@ public interface Attempt {
     return new Proven(false, "");
   }
 
+  /** Whether the results of other steps wait until this attempt has ended. */
+  default boolean sharesActivity() {
+    return false;
+  }
+
   /**
    * Makes sure that nobody has paused it, and that this attempt is still the current one, by a
    * synchronous heartbeat; call it directly before each change request.

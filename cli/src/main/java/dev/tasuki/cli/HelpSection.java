@@ -53,11 +53,14 @@ import dev.tasuki.cli.run.LocksCommand;
 import dev.tasuki.cli.run.McpCommand;
 import dev.tasuki.cli.run.PassCommand;
 import dev.tasuki.cli.run.PlanCommand;
+import dev.tasuki.cli.run.RerunFailedCommand;
 import dev.tasuki.cli.run.RetryCommand;
+import dev.tasuki.cli.run.RetryFailedCommand;
 import dev.tasuki.cli.run.ReviewCommand;
 import dev.tasuki.cli.run.RunsCommand;
 import dev.tasuki.cli.run.ShowCommand;
 import dev.tasuki.cli.run.SkipCommand;
+import dev.tasuki.cli.run.SkipItemCommand;
 import dev.tasuki.cli.run.StartCommand;
 import dev.tasuki.cli.run.TemporaryCommand;
 import dev.tasuki.cli.run.UndoCommand;
@@ -87,6 +90,9 @@ public enum HelpSection {
       AnswerCommand.class,
       RetryCommand.class,
       SkipCommand.class,
+      RetryFailedCommand.class,
+      SkipItemCommand.class,
+      RerunFailedCommand.class,
       DoneCommand.class,
       UndoCommand.class,
       CloseCommand.class,

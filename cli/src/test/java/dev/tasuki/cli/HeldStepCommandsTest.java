@@ -90,7 +90,7 @@ class HeldStepCommandsTest {
   void abortAfterChangesMustSayWhatBecomesOfThem() {
     starter.answer("GET " + ShownRun.RUN, 200, ShownRun.held());
     starter.answer(
-        "POST " + ShownRun.WHOLE + "/commands", 200, new Answer(true, Text.literal("aborting")));
+        "POST " + ShownRun.RUN + "/commands", 200, new Answer(true, Text.literal("aborting")));
     assertThat(starter.run("abort", "7f3a", "--reason", "x").code).isEqualTo(2);
     assertThat(starter.bodies("POST")).isEmpty();
     assertThat(starter.run("abort", "7f3a", "--undo", "--reason", "x").code).isZero();

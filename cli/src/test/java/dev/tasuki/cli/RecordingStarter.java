@@ -78,10 +78,13 @@ final class RecordingStarter implements AutoCloseable {
             + (request.query().isEmpty() ? "" : "?" + request.query());
     requests.add(new Request(line, request.header("authorization"), request.body().text()));
     return Optional.ofNullable(first.poll())
-        .or(
-            () ->
-                Optional.of(
-                    answers.getOrDefault(line, LoopbackHttp.Response.text(404, "nothing here"))));
+        .or(() -> Optional.of(answers.getOrDefault(line, unfolded(line))));
+  }
+
+  /** A run without long loops is the same whether it is folded or not. */
+  private LoopbackHttp.Response unfolded(String line) {
+    return answers.getOrDefault(
+        line.replace("?folded=true", ""), LoopbackHttp.Response.text(404, "nothing here"));
   }
 
   @Override

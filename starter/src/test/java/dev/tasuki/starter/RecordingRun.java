@@ -6,6 +6,7 @@ import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Rerun;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.SwitchRecord;
@@ -14,6 +15,7 @@ import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenItems;
 import dev.tasuki.runs.view.parts.RunChange;
@@ -64,6 +66,16 @@ public final class RecordingRun implements DynamicWorkflow {
       if (!firstRunId.equals(Workflow.getInfo().getFirstExecutionRunId())) {
         throw ApplicationFailure.newFailure("TSK315: another run was meant", "refused");
       }
+    }
+
+    @Override
+    public Optional<RunView> foldedView(ItemSelection selection) {
+      return Optional.of(view());
+    }
+
+    @Override
+    public Rerun failedItems() {
+      return new Rerun(view().id(), List.of(), List.of(), List.of(), 0, 0);
     }
 
     @Override

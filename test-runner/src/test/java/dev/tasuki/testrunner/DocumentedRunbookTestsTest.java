@@ -87,15 +87,15 @@ final class DocumentedRunbookTestsTest {
                 answers: { install: { crash: after } }
                 expect:
                   outcome: done
-                  ran: [make, waves.0/hosts.0/install, waves.1/hosts.0/install]
+                  ran: [make, hosts.0/install, hosts.1/install]
                   inputs:
-                    waves.1/hosts.0/install: { host: b, secrets: { TOKEN: "secret:run/token" } }
+                    hosts.1/install: { host: b, secrets: { TOKEN: "secret:run/token" } }
               - name: a failed check stops the waves, and the host is reverted
                 answers: { healthy: { exitCode: 3 } }
-                more-responders: [{ at: waves.0/hosts.0/healthy, by: hanako, choose: abort, reason: it is down }]
+                more-responders: [{ at: hosts.0/healthy, by: hanako, choose: abort, reason: it is down }]
                 expect:
-                  ran: [make, waves.0/hosts.0/install]
-                  undone: [waves.0/hosts.0/install]
+                  ran: [make, hosts.0/install]
+                  undone: [hosts.0/install]
               - name: a failed script is retried
                 answers: { make: [{ exitCode: 1 }, { outputs: { serial: 8 } }] }
                 more-responders: [{ at: make, by: taro, choose: retry }]

@@ -1,5 +1,6 @@
 package dev.tasuki.worker;
 
+import com.google.common.util.concurrent.Striped;
 import dev.tasuki.activities.aws.limit.TargetCounts;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -16,11 +17,16 @@ import io.temporal.client.WorkflowUpdateStage;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Asks the workflow that counts a run's targets, and starts it with the first claim. */
 final class TemporalTargetCounts implements TargetCounts {
+  /** Temporal takes ten updates of a workflow at a time, which is then enough for five workers. */
+  private static final int AT_ONCE = 2;
+
+  private final Striped<Semaphore> turns = Striped.lazyWeakSemaphore(1_024, AT_ONCE);
   private final WorkflowClient client;
   private final Duration patience;
 
@@ -31,6 +37,21 @@ final class TemporalTargetCounts implements TargetCounts {
 
   @Override
   public TargetClaim.Totals claim(TargetClaim claim) {
+    Semaphore turn = turns.get(claim.root().firstRunId());
+    try {
+      turn.acquire();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw uncounted(e);
+    }
+    try {
+      return await(claim);
+    } finally {
+      turn.release();
+    }
+  }
+
+  private TargetClaim.Totals await(TargetClaim claim) {
     FutureTask<TargetClaim.Totals> answer = new FutureTask<>(() -> send(claim));
     Thread.startVirtualThread(answer);
     try {

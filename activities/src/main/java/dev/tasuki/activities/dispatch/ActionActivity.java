@@ -24,6 +24,8 @@ import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.protocol.activity.NextAnswer;
+import dev.tasuki.protocol.activity.SharedAnswer;
+import dev.tasuki.protocol.activity.SharedCall;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.SignedEntries;
 import dev.tasuki.protocol.telemetry.LogFields;
@@ -66,6 +68,7 @@ public final class ActionActivity implements DynamicActivity {
   private final ResetCheck resetCheck;
   private final Answers answers;
   private final Journal journal;
+  private final SharedActivity sharedActivity = new SharedActivity();
 
   /**
    * Creates the activity for a worker's handlers.
@@ -109,6 +112,16 @@ public final class ActionActivity implements DynamicActivity {
 
   /** Makes one attempt. A failure is thrown as an {@code ApplicationFailure}. */
   public Object execute(ActivityTask task, EncodedValues arguments) {
+    return execute(task, arguments, SharedActivity::sideBySide);
+  }
+
+  /** The same, where the calls of a shared activity run on these threads. */
+  public Object execute(
+      ActivityTask task, EncodedValues arguments, SharedActivity.Threads threads) {
+    Optional<String> ofEach = SharedCall.ownActivity(task.name());
+    if (ofEach.isPresent()) {
+      return runShared(task, ofEach.get(), arguments, threads);
+    }
     String name = task.name();
     EngineActivity<?, ?> own = engine.get(name);
     if (own != null) {
@@ -137,6 +150,51 @@ public final class ActionActivity implements DynamicActivity {
             && !changes(handler.get(), call)
         ? readOn(first, call, Duration.ofNanos(System.nanoTime() - began), task)
         : answer;
+  }
+
+  /** A failure of the whole leaves open what the calls have done, once any has begun. */
+  private SharedAnswer runShared(
+      ActivityTask task, String name, EncodedValues arguments, SharedActivity.Threads threads) {
+    ActionPhase phase = ActionPhase.of(name);
+    boolean changes = phase == ActionPhase.ACT;
+    boolean begun = false;
+    try {
+      SharedCall shared = arguments.get(0, SharedCall.class);
+      ActionHandler<?, ?> handler =
+          handlers
+              .find(phase.actionOf(name))
+              .orElseThrow(() -> handlers.missing(phase.actionOf(name)));
+      List<ActionCall> calls = withCode(shared, task);
+      begun = true;
+      return new AnswerOffload(task.encoder())
+          .ready(
+              sharedActivity.run(
+                  task, name, calls, threads, (own, call) -> run(handler, phase, own, call)));
+    } catch (RuntimeException e) {
+      throw failures.map(e, new FailureMapper.Progress(name, changes, changes && begun));
+    }
+  }
+
+  private List<ActionCall> withCode(SharedCall shared, ActivityTask task) {
+    SortedMap<String, Object> code = new TreeMap<>();
+    shared
+        .code()
+        .forEach(
+            (name, digest) ->
+                code.put(name, credentials.code(shared.calls().getFirst(), digest, caller(task))));
+    return shared.calls().stream()
+        .map(
+            call -> {
+              SortedMap<String, Object> input = new TreeMap<>(call.input());
+              input.putAll(code);
+              return call.withInput(input);
+            })
+        .toList();
+  }
+
+  private static Caller caller(ActivityTask task) {
+    return task.caller()
+        .orElseThrow(() -> new RunbookException(RunbookError.RUN_UNPROVEN, Text.of("call.no-run")));
   }
 
   /** Runs the follow-up reads, and adds the results of those that finish in time. */
@@ -272,10 +330,7 @@ public final class ActionActivity implements DynamicActivity {
     boolean changes = proof == RequiredProof.CHANGE;
     try {
       ContractFacts facts = handler.contract().facts(call.input());
-      Caller caller =
-          task.caller()
-              .orElseThrow(
-                  () -> new RunbookException(RunbookError.RUN_UNPROVEN, Text.of("call.no-run")));
+      Caller caller = caller(task);
       credentials.checkContract(call, handler.contract(), use(phase, call), caller);
       TargetKind place = placeForRights(handler, call, changes);
       if (place != TargetKind.NONE) {
@@ -368,7 +423,8 @@ public final class ActionActivity implements DynamicActivity {
                 : task.heartbeat(),
             task.nanos())
         .interruptible(call.execution().isPresent() || ofTeam(handler))
-        .numbered(task.attempt());
+        .numbered(task.attempt())
+        .sharing(task.shared());
   }
 
   private static ContractUse use(ActionPhase phase, ActionCall call) {

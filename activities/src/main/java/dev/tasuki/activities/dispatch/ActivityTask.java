@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
  * @param heartbeat the heartbeat timeout; zero for none
  * @param lines sends progress lines to the run
  * @param encoder encodes an answer as the SDK will, which may store it
+ * @param shared whether other calls wait for this one to end
  */
 public record ActivityTask(
     String name,
@@ -32,8 +33,23 @@ public record ActivityTask(
     Heartbeats heartbeats,
     Consumer<LiveLine> lines,
     Consumer<Object> encoder,
-    LongSupplier nanos) {
+    LongSupplier nanos,
+    boolean shared) {
   private static final Logger LOG = LoggerFactory.getLogger(ActivityTask.class);
+
+  /** The task of an activity with a single call. */
+  public ActivityTask(
+      String name,
+      Optional<Caller> caller,
+      int attempt,
+      Duration startToClose,
+      Duration heartbeat,
+      Heartbeats heartbeats,
+      Consumer<LiveLine> lines,
+      Consumer<Object> encoder,
+      LongSupplier nanos) {
+    this(name, caller, attempt, startToClose, heartbeat, heartbeats, lines, encoder, nanos, false);
+  }
 
   public static ActivityTask of(ActivityExecutionContext context) {
     ActivityInfo info = context.getInfo();

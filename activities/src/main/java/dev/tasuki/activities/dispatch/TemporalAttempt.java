@@ -68,6 +68,7 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
   private volatile boolean sent;
   private volatile boolean interruptible;
   private volatile boolean cleaning;
+  private volatile boolean shared;
   private volatile int readAttempt = 1;
 
   /** An additional check, besides Temporal's, that must pass before a change is sent. */
@@ -123,6 +124,16 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
   TemporalAttempt interruptible(boolean atOnce) {
     interruptible = atOnce;
     return this;
+  }
+
+  TemporalAttempt sharing(boolean withOthers) {
+    shared = withOthers;
+    return this;
+  }
+
+  @Override
+  public boolean sharesActivity() {
+    return shared;
   }
 
   @Override

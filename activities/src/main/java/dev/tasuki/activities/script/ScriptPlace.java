@@ -1,7 +1,9 @@
 package dev.tasuki.activities.script;
 
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Where a script runs, under one identity. A place is opened for one activity, and connects when it
@@ -17,6 +19,11 @@ import java.util.List;
 public interface ScriptPlace extends AutoCloseable {
   /** What an approval is bound to. This runs and creates nothing. */
   PlaceDescription describe();
+
+  /** Names a tool that the script needs and the place lacks, if that is known without a login. */
+  default Optional<Text> missingTool(String interpreter) {
+    return Optional.empty();
+  }
 
   /**
    * Prepares the place for one execution, and runs nothing of the script. A second call with the

@@ -124,7 +124,9 @@ final class RunThread {
                         .of(view, request.get(), posted.shown(key))));
       }
       Optional<WaitKey> wait = WaitKey.parse(key).filter(one -> !waits.contains(one.about()));
-      if (wait.isPresent()) {
+      // A folded view does not say which of the other holds are over.
+      boolean known = view.leftOut().filter(it -> it.held() > 0).isEmpty();
+      if (wait.isPresent() && known) {
         posted.close(key, "", () -> marked(waitMessage.over(view, wait.get())));
       }
     }

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.trust.Proven;
+import dev.tasuki.values.message.Text;
 
 /** Authorizes a call before its handler runs. Implementations are thread-safe. */
 public interface Credentials {
@@ -32,6 +33,15 @@ public interface Credentials {
    */
   default void checkContract(
       ActionCall call, ActionContract<?, ?> contract, ContractUse use, Caller caller) {}
+
+  /**
+   * Finds the text of a script or a probe in the run's definition, by its digest.
+   *
+   * @throws RunbookException {@code RUN_UNPROVEN}
+   */
+  default String code(ActionCall call, String digest, Caller caller) {
+    throw SignedStarts.unproven(Text.of("call.other-input", "script", call.step()));
+  }
 
   /** As {@link #checkRun}, for a call that must also be a step of the run's definition. */
   default Proven checkStep(ActionCall call, ContractFacts facts, Caller caller) {

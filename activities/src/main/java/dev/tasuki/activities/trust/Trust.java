@@ -6,17 +6,23 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.http.HttpRequest;
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.SharedCall;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateRequest;
 import dev.tasuki.protocol.policy.CurrentApprovers;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.outline.Outline;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.trust.Proven;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -24,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Authorizes action calls on a worker. Anyone with access to the Temporal namespace could forge a
@@ -92,6 +99,24 @@ public final class Trust implements Credentials {
   public void checkContract(
       ActionCall call, ActionContract<?, ?> contract, ContractUse use, Caller caller) {
     PinnedContracts.checkDeclared(lineage.of(call, caller).runbook(), contract, use);
+  }
+
+  @Override
+  public String code(ActionCall call, String digest, Caller caller) {
+    PinnedRunbook runbook = lineage.of(call, caller).runbook();
+    return Stream.concat(
+            Stream.of(Outline.of(runbook.definition())),
+            runbook.guards().values().stream().map(Outline::of))
+        .flatMap(outline -> outline.placedSteps().stream())
+        .flatMap(
+            placed ->
+                placed.step() instanceof Step.Action action && ScriptRules.applyTo(action.action())
+                    ? SharedCall.CODE.stream().map(name -> action.with().get(name))
+                    : Stream.empty())
+        .filter(value -> value instanceof String text && Json.digestOfText(text).equals(digest))
+        .map(String.class::cast)
+        .findFirst()
+        .orElseGet(() -> Credentials.super.code(call, digest, caller));
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.tasuki.runbook.definition.FormField;
 import dev.tasuki.runbook.definition.Gate;
 import dev.tasuki.runbook.definition.GuardDefinition;
 import dev.tasuki.runbook.definition.GuardUse;
+import dev.tasuki.runbook.definition.ItemCount;
 import dev.tasuki.runbook.definition.Phase;
 import dev.tasuki.runbook.definition.PhaseName;
 import dev.tasuki.runbook.definition.Step;
@@ -173,6 +174,12 @@ final class ManualLines {
             loop.atMost() > 1
                 ? Text.of("cli.manual.loop.many", loop.atMost(), loop.stopAfter()).in(language)
                 : Text.of("cli.manual.loop.one", loop.stopAfter()).in(language));
+        if (!loop.waves().isEmpty()) {
+          List<String> sizes = loop.waves().stream().map(ItemCount::text).toList();
+          comment(Text.of("cli.manual.loop.waves", String.join(", ", sizes)).in(language));
+        }
+        loop.tolerate()
+            .ifPresent(it -> comment(Text.of("cli.manual.loop.tolerate", it.text()).in(language)));
         late(loop);
         steps(loop.steps());
         end(loop);

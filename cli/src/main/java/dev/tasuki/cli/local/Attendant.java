@@ -5,6 +5,7 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.loop.ItemState;
 import dev.tasuki.values.time.LoadAwareDeadline;
 import java.io.IOException;
 import java.time.Duration;
@@ -58,7 +59,8 @@ final class Attendant {
         pages.forEach(progress::show);
         Optional<Stop> stop = next(pages.stream().map(RunPage::view).toList());
         if (stop.isPresent() && (!stop.get().waiting().isEmpty() || family.isClosed())) {
-          return stop.get();
+          return new Stop(
+              stop.get().runs().stream().map(family::unfolded).toList(), stop.get().waiting());
         }
       } catch (CliException e) {
         // A part that has crashed comes back, and so does Temporal after the machine has slept.
@@ -134,7 +136,8 @@ final class Attendant {
 
   /** The command does not stop in the middle of a step that runs beside a waiting one. */
   private static boolean isActing(RunView run) {
-    return run.steps().stream()
-        .anyMatch(step -> step.state() == StepState.RUNNING && !step.action().isEmpty());
+    return run.loops().stream().anyMatch(loop -> loop.count(ItemState.RUNNING) > 0)
+        || run.steps().stream()
+            .anyMatch(step -> step.state() == StepState.RUNNING && !step.action().isEmpty());
   }
 }

@@ -87,9 +87,12 @@ final class Prompts {
       }
       return new UserReply(word, false, values, "", "", "");
     }
+    if (word.equals(WayOn.RETRY_FAILED.word())) {
+      return UserReply.of(word, "");
+    }
     if (word.equals(WayOn.ABORT.word())) {
       boolean undo =
-          !run.changes().isEmpty()
+          run.changeCount() > 0
               && choice("local.ask.undo", List.of("undo", "leave")).equals("undo");
       return UserReply.abort(undo, required(text("local.ask.reason")));
     }

@@ -77,7 +77,7 @@ final class ReplyOptions {
     if (Stream.of(approve, answer, abort).filter(Optional::isPresent).count() > 1) {
       throw command.wrongUsage("local.reply.several");
     }
-    if (answer.isPresent() && !answer.get().matches("[^=]+=[a-z]+")) {
+    if (answer.isPresent() && !answer.get().matches("[^=]+=[a-z-]+")) {
       throw command.wrongUsage("local.reply.form", TerminalText.line(answer.get()));
     }
     if (answer.isEmpty() && (!values.isEmpty() || !proof.isEmpty())) {

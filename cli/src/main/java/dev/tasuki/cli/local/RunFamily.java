@@ -1,9 +1,12 @@
 package dev.tasuki.cli.local;
 
 import dev.tasuki.cli.Api;
+import dev.tasuki.cli.run.RunPaths;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,6 +44,13 @@ final class RunFamily {
     return pages;
   }
 
+  /** The run with every loop item, for its record. */
+  RunView unfolded(RunView run) {
+    return run.leftOut().isEmpty() || !run.state().ended()
+        ? run
+        : api.get(RunPaths.whole(run.id()), RunPage.class).value().view();
+  }
+
   /** A run shows its outcome before it has written the end of its journal and cleaned up. */
   boolean isClosed() {
     List<RunSummary> listed = listed();
@@ -57,7 +67,7 @@ final class RunFamily {
   private RunPage page(String id) {
     RunPage page = ended.get(id);
     if (page == null) {
-      page = api.get("runs/" + Api.encoded(id), RunPage.class).value();
+      page = api.get(RunPaths.folded(id, ItemSelection.SAMPLES), RunPage.class).value();
       if (page.view().state().ended()) {
         ended.put(id, page);
       }

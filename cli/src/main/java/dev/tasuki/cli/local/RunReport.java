@@ -233,6 +233,9 @@ record RunReport(Terminal screen, Terminal result, Output output) {
           ? settings(step.changeable())
           : "";
     }
+    if (word.equals(WayOn.RETRY_FAILED.word())) {
+      return "";
+    }
     String done = settings(step.needed()) + (step.proof() ? " --proof REF" : "");
     return (word.equals(OpenItem.DONE) ? done : "") + " --reason TEXT";
   }

@@ -11,7 +11,6 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -81,7 +80,7 @@ record UserReply(
   }
 
   private Answer command(Api api, RunView run, String path, int revision) {
-    WayOn way = WayOn.valueOf(word.toUpperCase(Locale.ROOT));
+    WayOn way = WayOn.ofWord(word).orElseThrow();
     return post(
         api,
         run,

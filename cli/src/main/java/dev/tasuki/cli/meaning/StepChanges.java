@@ -2,6 +2,7 @@ package dev.tasuki.cli.meaning;
 
 import dev.tasuki.catalogue.script.ScriptCode;
 import dev.tasuki.incidents.text.Bookkeeping;
+import dev.tasuki.runbook.definition.ItemCount;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.format.Differences;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -66,13 +68,16 @@ final class StepChanges {
         && now.step() instanceof Step.Loop is
         && (is.atMost() > was.atMost()
             || is.max() > was.max()
-            || is.stopAfter() > was.stopAfter())) {
+            || is.stopAfter() > was.stopAfter()
+            || !is.waves().equals(was.waves())
+            || (is.tolerate().isPresent() && !is.tolerate().equals(was.tolerate())))) {
       findings.add(
           ChangeKind.BOUND,
           path,
           Text.of("meaning.loop.widened"),
           DiffLines.ofTrees(bounds(was), bounds(is)));
-      List.of("atMost", "max", "stopAfter").forEach(key -> findings.explain(old, key));
+      List.of("atMost", "max", "stopAfter", "waves", "tolerate")
+          .forEach(key -> findings.explain(old, key));
     }
     if (!target(old).equals(target(now)) && after.acts(now)) {
       findings.add(
@@ -83,8 +88,15 @@ final class StepChanges {
     }
   }
 
-  private static Map<String, Integer> bounds(Step.Loop loop) {
-    return Map.of("at-most", loop.atMost(), "max", loop.max(), "stop-after", loop.stopAfter());
+  private static Map<String, Object> bounds(Step.Loop loop) {
+    Map<String, Object> bounds =
+        new TreeMap<>(
+            Map.of("at-most", loop.atMost(), "max", loop.max(), "stop-after", loop.stopAfter()));
+    loop.tolerate().ifPresent(count -> bounds.put("tolerate", count.text()));
+    if (!loop.waves().isEmpty()) {
+      bounds.put("waves", loop.waves().stream().map(ItemCount::text).toList());
+    }
+    return bounds;
   }
 
   private static List<String> target(PlacedStep placed) {

@@ -36,9 +36,16 @@ public final class AbortCommand extends HeldStepCommand {
       throw wrongUsage("cli.abort.both");
     }
     Api api = api();
-    RunPage page = page(api);
-    if (!page.view().changes().isEmpty() && !undo && !leave) {
-      throw wrongUsage("cli.abort.which", page.view().changes().size());
+    if (step == null && (undo || leave)) {
+      // A run that cannot be shown can still be stopped.
+      return send(
+          api,
+          run,
+          new CommandRequest("", 0, WayOn.ABORT, undo, reason, UUID.randomUUID().toString()));
+    }
+    RunPage page = pageWithStep(api);
+    if (page.view().changeCount() > 0 && !undo && !leave) {
+      throw wrongUsage("cli.abort.which", page.view().changeCount());
     }
     String path = "";
     int revision = 0;

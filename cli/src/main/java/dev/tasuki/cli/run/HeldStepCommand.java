@@ -7,8 +7,11 @@ import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.runs.view.parts.HeldStep;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -23,7 +26,7 @@ abstract class HeldStepCommand extends OneRunCommand {
       index = "1",
       arity = "0..1",
       paramLabel = "STEP",
-      description = "Path of the held step. Optional if only one is held.")
+      description = "Path of the held step, or its loop item. Optional if only one is held.")
   @Nullable String step;
 
   @Option(
@@ -38,8 +41,16 @@ abstract class HeldStepCommand extends OneRunCommand {
   public ExitCode execute() {
     checkReason(UserCommand.of(wayOn()), reason);
     Api api = api();
-    RunPage page = page(api);
+    RunPage page = pageWithStep(api);
     return send(api, page.view().id(), request(page));
+  }
+
+  /** The named step may be in a loop item that the usual page leaves out. */
+  final RunPage pageWithStep(Api api) {
+    RunPage page = page(api);
+    return step == null || page.view().leftOut().isEmpty()
+        ? page
+        : page(api, ItemSelection.of(step));
   }
 
   CommandRequest request(RunPage page) {
@@ -62,15 +73,19 @@ abstract class HeldStepCommand extends OneRunCommand {
     return "";
   }
 
-  final HeldStep held(RunPage page) {
+  HeldStep held(RunPage page) {
     List<HeldStep> all = page.view().open().held();
     if (step != null) {
       String wanted = step;
       return all.stream()
           .filter(held -> held.path().equals(wanted))
           .findFirst()
+          .or(() -> inItem(page.view(), wanted))
           .orElseThrow(
               () -> new CliException(ExitCode.NO, text("cli.held.not", wanted, names(all))));
+    }
+    if (page.view().leftOut().filter(it -> it.held() > 0).isPresent()) {
+      throw wrongUsage("cli.held.many-items", page.view().id());
     }
     if (all.size() == 1) {
       return all.getFirst();
@@ -78,6 +93,23 @@ abstract class HeldStepCommand extends OneRunCommand {
     throw all.isEmpty()
         ? new CliException(ExitCode.NO, text("cli.held.none", page.view().state().word()))
         : wrongUsage("cli.held.many", names(all));
+  }
+
+  /** The only held step of the loop item with this name or path. */
+  private static Optional<HeldStep> inItem(RunView run, String item) {
+    List<HeldStep> inside =
+        run.open().held().stream()
+            .filter(
+                held ->
+                    run.steps().stream()
+                        .anyMatch(
+                            it ->
+                                it.kind().equals("item")
+                                    && held.path().startsWith(it.path() + "/")
+                                    && (it.path().equals(item)
+                                        || it.title().equals(it.path() + " " + item))))
+            .toList();
+    return inside.size() == 1 ? Optional.of(inside.getFirst()) : Optional.empty();
   }
 
   private static String names(List<HeldStep> all) {

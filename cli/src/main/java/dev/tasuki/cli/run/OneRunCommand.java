@@ -3,6 +3,7 @@ package dev.tasuki.cli.run;
 import dev.tasuki.cli.Api;
 import dev.tasuki.cli.ServerCommand;
 import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import picocli.CommandLine.Parameters;
 
 /** A command about the run that its first parameter names. */
@@ -13,6 +14,10 @@ abstract class OneRunCommand extends ServerCommand {
   String run = "";
 
   final RunPage page(Api api) {
-    return api.get("runs/" + Api.encoded(run), RunPage.class).value();
+    return page(api, ItemSelection.SAMPLES);
+  }
+
+  final RunPage page(Api api, ItemSelection items) {
+    return api.get(RunPaths.folded(run, items), RunPage.class).value();
   }
 }

@@ -15,14 +15,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Follows what the scripts of a run print, and returns each line once. */
 public final class OutputWatch {
+  private static final int MOST_FOLLOWED = 50;
+
   private final Api api;
   private final Terminal terminal;
   private final Locale language;
   private final Map<String, Seen> seen = new HashMap<>();
   private boolean failing;
+  private boolean declined;
 
   private record Seen(long line, boolean ended, Optional<ScriptLog.Withheld> withheld) {
     static final Seen NOTHING = new Seen(0, false, Optional.empty());
@@ -35,9 +39,23 @@ public final class OutputWatch {
   }
 
   /**
+   * The lines since the last call, unless the run has so many items that nobody could read them.
+   */
+  public List<String> liveLines(RunPage page) {
+    if (page.view().loops().stream().allMatch(loop -> loop.total() <= MOST_FOLLOWED)) {
+      return newLines(page, _ -> true);
+    }
+    boolean first = page.scriptOutput() && !declined;
+    declined |= first;
+    return first
+        ? List.of(Text.of("cli.watch.many-logs", page.view().id()).in(language))
+        : List.of();
+  }
+
+  /**
    * The lines since the last call. If they cannot be read, it says so and tries again next time.
    */
-  public List<String> newLines(RunPage page) {
+  List<String> newLines(RunPage page, Predicate<String> steps) {
     if (!page.scriptOutput()) {
       return List.of();
     }
@@ -61,7 +79,7 @@ public final class OutputWatch {
     }
     logs.sort(Comparator.comparing(ScriptLog::started));
     List<String> lines = new ArrayList<>();
-    logs.forEach(log -> addLines(log, lines));
+    logs.stream().filter(log -> steps.test(log.step())).forEach(log -> addLines(log, lines));
     return lines;
   }
 

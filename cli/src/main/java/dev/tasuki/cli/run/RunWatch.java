@@ -7,6 +7,7 @@ import dev.tasuki.cli.Output;
 import dev.tasuki.cli.Terminal;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.view.RunText;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
@@ -30,6 +31,7 @@ final class RunWatch {
   private final Locale language;
   private final boolean details;
   private final OutputWatch scripts;
+  private String item = "";
 
   RunWatch(Api api, Terminal terminal, Output output, Locale language, boolean details) {
     this.details = details;
@@ -38,6 +40,12 @@ final class RunWatch {
     this.terminal = terminal;
     this.output = output;
     this.language = language;
+  }
+
+  /** Shows this loop item in place of the samples, unless it is empty. */
+  RunWatch about(String name) {
+    item = name;
+    return this;
   }
 
   void once(String run) {
@@ -50,7 +58,13 @@ final class RunWatch {
 
   private void printAllOutputOrHint(RunPage page) {
     if (details) {
-      printVerbatim(new OutputWatch(api, terminal, language).newLines(page));
+      printVerbatim(
+          new OutputWatch(api, terminal, language)
+              .newLines(
+                  page,
+                  path ->
+                      item.isEmpty()
+                          || page.view().steps().stream().anyMatch(it -> it.path().equals(path))));
     } else if (page.scriptOutput()) {
       terminal.print(
           terminal.fitted(Text.of("cli.watch.all-output", page.view().id()).in(language) + "\n"));
@@ -81,7 +95,7 @@ final class RunWatch {
       Instant now = terminal.clock().instant();
       String text = text(reply, now);
       // Read after the page, so that a run that has ended has all its lines.
-      List<String> printed = output == Output.text ? scripts.newLines(page) : List.of();
+      List<String> printed = output == Output.text ? scripts.liveLines(page) : List.of();
       if (redraws) {
         printed.forEach(line -> onScreen.add(ShortText.of(line, LONGEST_ON_SCREEN)));
         onScreen.subList(0, Math.max(0, onScreen.size() - LINES_ON_SCREEN)).clear();
@@ -126,7 +140,9 @@ final class RunWatch {
   }
 
   private Api.Reply<RunPage> page(String run) {
-    return api.get("runs/" + Api.encoded(run), RunPage.class);
+    boolean whole = item.isEmpty() && (details || output == Output.json);
+    return api.get(
+        whole ? RunPaths.whole(run) : RunPaths.folded(run, ItemSelection.of(item)), RunPage.class);
   }
 
   private String text(Api.Reply<RunPage> reply, Instant now) {

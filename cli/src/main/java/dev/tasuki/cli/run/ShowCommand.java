@@ -1,6 +1,17 @@
 package dev.tasuki.cli.run;
 
+import dev.tasuki.cli.Api;
 import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.Output;
+import dev.tasuki.runs.view.LoopText;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.loop.ItemSelection;
+import dev.tasuki.runs.view.loop.LoopItem;
+import dev.tasuki.runs.view.loop.LoopView;
+import dev.tasuki.values.json.Json;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -15,13 +26,54 @@ public final class ShowCommand extends OneRunCommand {
       description = "Shows every step, the conditions that decided it, and script output.")
   boolean details;
 
+  @Option(names = "--items", description = "Lists every item of its long loops, failures first.")
+  boolean items;
+
+  @Option(
+      names = "--state",
+      paramLabel = "STATE",
+      description =
+          "Lists only the items that are unknown, failed, unreachable, skipped, running, undone, done or waiting.")
+  String state = "";
+
+  @Option(
+      names = "--item",
+      paramLabel = "NAME",
+      description = "Shows the steps of this loop item, by its name or its path.")
+  String item = "";
+
   @Override
   public ExitCode execute() {
-    RunWatch view = new RunWatch(api(), terminal(), output, language(), details);
+    if (items || !state.isEmpty()) {
+      listItems();
+      return ExitCode.DONE;
+    }
+    RunWatch view = new RunWatch(api(), terminal(), output, language(), details).about(item);
     if (watch) {
       return view.untilOver(run);
     }
     view.once(run);
     return ExitCode.DONE;
+  }
+
+  private void listItems() {
+    Api api = api();
+    SequencedMap<String, LoopItem> found = new LinkedHashMap<>();
+    RunView view;
+    int number = 0;
+    do {
+      view = page(api, ItemSelection.read(item, state, ++number)).view();
+      view.loops().forEach(loop -> loop.items().forEach(it -> found.put(it.path(), it)));
+    } while (view.loops().stream().anyMatch(LoopView::more));
+    List<LoopItem> all = List.copyOf(found.values());
+    if (output == Output.json) {
+      terminal().print(Json.write(all) + "\n");
+    } else {
+      List<String> lines =
+          all.isEmpty()
+              ? List.of(text("cli.items.none"))
+              : new LoopText(terminal().runStyle(false)).items(view, all);
+      terminal().print(String.join("\n", lines) + "\n");
+    }
   }
 }

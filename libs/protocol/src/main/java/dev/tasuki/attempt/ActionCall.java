@@ -231,6 +231,32 @@ public record ActionCall(
     return with(wanted, changes, pass, turnedAway, next);
   }
 
+  /** The same call with another form of its input. */
+  public ActionCall withInput(SortedMap<String, Object> other) {
+    return new ActionCall(
+        other,
+        target,
+        run,
+        mode,
+        step,
+        group,
+        attempt,
+        approvedFacts,
+        hint,
+        approval,
+        risk,
+        lineage,
+        cleared,
+        keeping,
+        changes,
+        pass,
+        turnedAway,
+        next,
+        alertResolved,
+        execution,
+        sent);
+  }
+
   /** The same with inputs that responders have changed. */
   public ActionCall changedBy(List<Signed<CommandRecord>> orders) {
     return with(keeping, orders, pass, turnedAway, next);

@@ -145,6 +145,13 @@ final class KeysFitStep implements Rule {
           Text.of("loop.item-hidden", loop.as()),
           Text.of("name.choose-another"));
     }
+    if (loop.tolerate().isPresent() && node.unwinding()) {
+      subject.error(
+          RunbookError.VALUE_OUT_OF_BOUNDS,
+          subject.sources().place(loop, "foreach", "tolerate"),
+          Text.of("loop.tolerates-in-cleanup"),
+          Text.of("loop.tolerates-in-cleanup.hint"));
+    }
     if (loop.atMost() > loop.max()) {
       subject.error(
           RunbookError.VALUE_OUT_OF_BOUNDS,

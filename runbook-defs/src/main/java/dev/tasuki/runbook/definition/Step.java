@@ -1,9 +1,11 @@
 package dev.tasuki.runbook.definition;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.values.json.LeavesOutEmpty;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -231,6 +233,9 @@ public sealed interface Step {
    * @param atMost items at once, from 1
    * @param max items; a longer list fails the step
    * @param stopAfter failed or held items after which no other is begun, from 1
+   * @param waves how many items each wave has; the last size is repeated. Empty for a single wave
+   * @param tolerate how many items may fail without holding the run or counting for {@code
+   *     stopAfter}
    */
   record Loop(
       Head head,
@@ -242,10 +247,56 @@ public sealed interface Step {
       List<Step> steps,
       Cover cover,
       Optional<Template> timeout,
-      OnTimeout onTimeout)
+      OnTimeout onTimeout,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ItemCount> waves,
+      Optional<ItemCount> tolerate)
       implements Composite {
     public Loop {
       steps = List.copyOf(steps);
+      waves = List.copyOf(waves);
+    }
+
+    /** One that has a single wave, and tolerates no failure. */
+    public Loop(
+        Head head,
+        Expression in,
+        String as,
+        int atMost,
+        int max,
+        int stopAfter,
+        List<Step> steps,
+        Cover cover,
+        Optional<Template> timeout,
+        OnTimeout onTimeout) {
+      this(
+          head,
+          in,
+          as,
+          atMost,
+          max,
+          stopAfter,
+          steps,
+          cover,
+          timeout,
+          onTimeout,
+          List.of(),
+          Optional.empty());
+    }
+
+    /** The size of each wave of so many items. */
+    public List<Integer> waveSizes(int items) {
+      List<Integer> sizes = new ArrayList<>();
+      for (int left = items; left > 0; left -= sizes.getLast()) {
+        int size =
+            waves.isEmpty() ? items : waves.get(Math.min(sizes.size(), waves.size() - 1)).of(items);
+        sizes.add(Math.clamp(size, 1, left));
+      }
+      return sizes;
+    }
+
+    /** How many of so many items may fail. */
+    public int tolerated(int items) {
+      return tolerate.map(it -> it.of(items)).orElse(0);
     }
 
     @Override
@@ -254,7 +305,8 @@ public sealed interface Step {
     }
 
     public Loop copy(Head head, Cover cover, List<Step> steps) {
-      return new Loop(head, in, as, atMost, max, stopAfter, steps, cover, timeout, onTimeout);
+      return new Loop(
+          head, in, as, atMost, max, stopAfter, steps, cover, timeout, onTimeout, waves, tolerate);
     }
   }
 

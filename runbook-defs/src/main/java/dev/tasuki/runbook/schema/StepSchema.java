@@ -217,16 +217,25 @@ final class StepSchema {
             List.of("in", "as"),
             schema(
                 "in",
-                    schema(
-                        "description",
-                        "An expression that gives a list, or the list itself.",
-                        "type",
-                        List.of("string", "array")),
-                "as", id("What expressions inside call the item.", SchemaParts.CAMEL),
-                "at-most", whole("How many at once; 1 if left out.", 1),
-                "max", SchemaParts.orTemplate(whole("The longest list; 50 if left out.", 1)),
+                schema(
+                    "description",
+                    "An expression that gives a list, or the list itself.",
+                    "type",
+                    List.of("string", "array")),
+                "as",
+                id("What expressions inside call the item.", SchemaParts.CAMEL),
+                "at-most",
+                whole("How many at once; if left out, 1, or a whole wave up to 100.", 1),
+                "max",
+                SchemaParts.orTemplate(whole("The longest list; 50 if left out.", 1)),
                 "stop-after",
-                    whole("Items failed or held after which none is begun; 1 if left out.", 1))));
+                whole("Items failed or held after which none is begun; 1 if left out.", 1),
+                "waves",
+                list(
+                    "The size of each wave; the last is repeated.",
+                    itemCount("Items, or a share of them.")),
+                "tolerate",
+                itemCount("The items that may fail without holding the run, or their share."))));
     definitions.put(
         "case",
         object(
@@ -315,5 +324,17 @@ final class StepSchema {
             "advice", text("What to check or do by hand."),
             "before", text("The present value of what the fix would change."),
             "after", text("Its new value.")));
+  }
+
+  private static Map<String, Object> itemCount(String meaning) {
+    return schema(
+        "description",
+        meaning,
+        "type",
+        List.of("integer", "string"),
+        "minimum",
+        1,
+        "pattern",
+        "^[1-9][0-9]*%?$");
   }
 }

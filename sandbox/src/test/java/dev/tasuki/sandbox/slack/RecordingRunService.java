@@ -30,6 +30,7 @@ import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.failure.OpenFailures;
 import dev.tasuki.starter.lock.RunLocks;
 import dev.tasuki.starter.slack.dialog.RunService;
+import dev.tasuki.starter.slack.dialog.RunService.OpenRun;
 import dev.tasuki.values.message.Text;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -120,6 +121,16 @@ final class RecordingRunService implements RunService {
     shown.add(run);
     return new RunPage(
         run.equals(QUEUED) ? view.withLocks(List.of(LOCK)) : view, new Links("t", "a"), List.of());
+  }
+
+  @Override
+  public RunPage page(Person person, String run, String step) {
+    return page(person, run);
+  }
+
+  @Override
+  public StartAnswer rerun(Person person, String run) {
+    return new StartAnswer(run + "-again", false, new Links("t", "a"), List.of());
   }
 
   @Override

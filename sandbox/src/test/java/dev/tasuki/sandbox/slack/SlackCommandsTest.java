@@ -9,11 +9,18 @@ import dev.tasuki.protocol.api.TakeRequest;
 import dev.tasuki.protocol.command.FrontEnd;
 import dev.tasuki.runs.signed.BrokenGate;
 import dev.tasuki.runs.view.ReviewView;
+import dev.tasuki.runs.view.loop.ItemGroup;
+import dev.tasuki.runs.view.loop.ItemState;
+import dev.tasuki.runs.view.loop.LeftOut;
+import dev.tasuki.runs.view.loop.LoopView;
 import dev.tasuki.starter.slack.dialog.Dialogs;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -103,6 +110,37 @@ final class SlackCommandsTest {
           .contains("Refused: type", "`/runbook " + line.substring(0, line.indexOf(' ')) + "`");
     }
     assertThat(fixture.status.orders).isEmpty();
+  }
+
+  @Test
+  void aLongLoopIsShownAsCountsAndIsRunAgainOnlyFromAWindow() throws Exception {
+    ItemGroup failed =
+        new ItemGroup(
+            ItemState.FAILED, 4, "hosts.3", List.of("web-3"), "<!channel> is full", Text.EMPTY);
+    LoopView loop =
+        new LoopView(
+            "hosts",
+            "Update",
+            900,
+            new TreeMap<>(Map.of("failed", 4, "done", 896)),
+            List.of(failed),
+            List.of(),
+            false);
+    fixture.service.view =
+        fixture.service.view.withLoops(
+            List.of(loop), Optional.of(new LeftOut(1798, 0, 0, 900, 0, 0)));
+
+    assertThat(told("status " + Views.RUN, "Update (900 items)"))
+        .contains(
+            "4 failed, 896 done",
+            "4 failed: web-3 and 3 more — &lt;!channel&gt; is full",
+            "900 changes");
+
+    alice.command("rerun-failed " + Views.RUN);
+    alice.awaitWindow("asks for its own approval");
+    alice.submit();
+    assertThat(alice.awaitTold("is started on the failed items").text())
+        .contains(Views.RUN + "-again");
   }
 
   @Test

@@ -1,9 +1,11 @@
 package dev.tasuki.starter.api;
 
+import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.failure.FailureList;
 import dev.tasuki.protocol.api.failure.FixAnswer;
 import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.failure.OpenFailures;
+import dev.tasuki.starter.failure.Reruns;
 import dev.tasuki.values.message.Text;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;
@@ -25,8 +27,10 @@ final class FailureRoutes {
 
   private final OpenFailures failures;
   private final FixStarts fixes;
+  private final Reruns reruns;
 
-  FailureRoutes(OpenFailures failures, FixStarts fixes) {
+  FailureRoutes(OpenFailures failures, FixStarts fixes, Reruns reruns) {
+    this.reruns = reruns;
     this.failures = failures;
     this.fixes = fixes;
   }
@@ -47,5 +51,12 @@ final class FailureRoutes {
   FixAnswer fix(HttpRequest<?> request, String id, int number) {
     FixStarts.FixStart start = fixes.start(ApiAuthentication.personOf(request), id, number);
     return new FixAnswer(start.request(), start.started());
+  }
+
+  /** Starts a new run on the failed items of one that has ended. */
+  @Post("/runs/{id}/rerun-failed")
+  @Consumes(MediaType.ALL)
+  StartAnswer rerun(HttpRequest<?> request, String id) {
+    return reruns.start(ApiAuthentication.personOf(request), id);
   }
 }

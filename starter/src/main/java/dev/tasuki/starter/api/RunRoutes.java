@@ -6,6 +6,7 @@ import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.runs.output.ScriptLog;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.view.ReviewView;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.starter.client.ClientStarts;
 import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.output.RunOutputs;
@@ -96,9 +97,21 @@ final class RunRoutes {
 
   /** One run; the id whole, or the beginning of its last part. */
   @Get("/{id}")
-  RunPage show(HttpRequest<?> request, String id) {
-    RunPage page = runs.page(ApiAuthentication.personOf(request), find(request, id));
-    return new RunPage(page.view(), page.links(), page.yours(), outputs.of(page).mayExist());
+  RunPage show(
+      HttpRequest<?> request,
+      String id,
+      @QueryValue(defaultValue = "false") boolean folded,
+      @QueryValue Optional<String> item,
+      @QueryValue Optional<String> state,
+      @QueryValue Optional<Integer> page) {
+    ItemSelection items =
+        ItemSelection.read(item.orElse(""), state.orElse(""), page.map(RunFilter::page).orElse(0));
+    RunPage run =
+        runs.page(
+            ApiAuthentication.personOf(request),
+            find(request, id),
+            Optional.of(items).filter(it -> folded || !it.equals(ItemSelection.SAMPLES)));
+    return new RunPage(run.view(), run.links(), run.yours(), outputs.of(run).mayExist());
   }
 
   /** The ids of the logs of a run's scripts. */

@@ -12,6 +12,16 @@ public final class PagePaths {
     return ConsoleLinks.runPath(id);
   }
 
+  /** The page of a run, with one loop item in place of the samples. */
+  public static String item(String run, String path) {
+    return run(run) + "?item=" + WebUi.encoded(path);
+  }
+
+  /** The page of a run, with the list of its loop items; a state's word narrows it. */
+  public static String items(String run, String state) {
+    return run(run) + (state.isEmpty() ? "?page=1" : "?state=" + state) + "#loops";
+  }
+
   public static String incident(String id) {
     return ConsoleLinks.incidentPath(id);
   }

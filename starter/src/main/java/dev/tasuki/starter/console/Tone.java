@@ -3,6 +3,7 @@ package dev.tasuki.starter.console;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.loop.ItemState;
 import dev.tasuki.runs.view.run.RunStatus.Verdict;
 import java.util.Locale;
 
@@ -62,6 +63,17 @@ public enum Tone {
       case DONE -> GOOD;
       case UNKNOWN, HELD -> HELD;
       case FAILED, TIMED_OUT, DENIED -> BAD;
+    };
+  }
+
+  public static Tone of(ItemState state) {
+    return switch (state) {
+      case UNKNOWN -> HELD;
+      case FAILED, UNREACHABLE -> BAD;
+      case SKIPPED, UNDONE -> SKIPPED;
+      case RUNNING -> BUSY;
+      case DONE -> GOOD;
+      case WAITING -> IDLE;
     };
   }
 

@@ -21,6 +21,7 @@ import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.starter.audit.Audit;
@@ -140,7 +141,10 @@ public final class Decisions {
               reason(request.reason()),
               request.clickId(),
               clock.instant().truncatedTo(ChronoUnit.MILLIS),
-              FilledIn.of(request, catalogue.get(), () -> temporal.view(run)),
+              FilledIn.of(
+                  request,
+                  catalogue.get(),
+                  () -> temporal.view(run, Optional.of(ItemSelection.of(request.step())))),
               request.proof().strip());
       return temporal.update(run, RunOperations.COMMAND, request.clickId(), signer.sign(record));
     } catch (RunbookException e) {
@@ -262,7 +266,7 @@ public final class Decisions {
     if (request.revision() >= 1 && WHOLE.matcher(hex).matches()) {
       return SHA256 + hex;
     }
-    RunView view = temporal.view(run);
+    RunView view = temporal.folded(run);
     // What follows shows the open approval request.
     allowances.checkView(person, view.runbook(), view.target());
     Optional<OpenApproval> open =

@@ -164,7 +164,7 @@ public final class Incidents {
    * run.
    */
   private IncidentCommand join(Person person, IncidentView view, IncidentCommand.Join join) {
-    RunView run = runs.page(person, runs.find(person, join.run())).view();
+    RunView run = runs.page(person, runs.find(person, join.run()), Optional.empty()).view();
     if (!List.of("", view.opening().restrictedTo()).contains(temporal.restrictionOfRun(run.id()))) {
       throw new RunbookException(RunbookError.INCIDENT_REFUSED, Text.of("incident.run-restricted"));
     }

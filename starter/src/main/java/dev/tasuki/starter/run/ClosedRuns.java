@@ -3,6 +3,7 @@ package dev.tasuki.starter.run;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.Text;
@@ -41,11 +42,12 @@ public final class ClosedRuns {
    * @throws RunbookException {@code PAYLOAD_UNREACHABLE}, {@code TEMPORAL_UNREACHABLE}, {@code
    *     INTERNAL_ERROR} where the history does not replay
    */
-  RunView view(WorkflowExecutionDescription run) {
+  RunView view(WorkflowExecutionDescription run, ItemSelection items) {
     ListedRun listed = new ListedRun(run);
     try {
       return ended(
-          run, replay.lastView(client.fetchHistory(listed.id(), run.getExecution().getRunId())));
+          run,
+          replay.lastView(client.fetchHistory(listed.id(), run.getExecution().getRunId()), items));
     } catch (RuntimeException e) {
       throw TemporalFailures.reported(e)
           .orElseGet(

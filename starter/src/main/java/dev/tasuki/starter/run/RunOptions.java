@@ -6,6 +6,7 @@ import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.starter.text.MarkdownText;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.run.LargeRuns;
 import dev.tasuki.workflows.run.TaskQueues;
 import dev.tasuki.workflows.run.memo.RunMemo;
 import io.temporal.api.enums.v1.WorkflowIdConflictPolicy;
@@ -37,6 +38,7 @@ final class RunOptions {
         .setWorkflowIdConflictPolicy(WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_FAIL)
         .setWorkflowIdReusePolicy(WorkflowIdReusePolicy.WORKFLOW_ID_REUSE_POLICY_REJECT_DUPLICATE)
         .setStaticSummary(Bounded.line(runbook.title() + " · " + start.target().name(), SUMMARY))
+        .setWorkflowTaskTimeout(LargeRuns.taskTimeout(runbook))
         .setStaticDetails(details(runbook, start, language))
         .setTypedSearchAttributes(attributes)
         .setMemo(RunMemo.of(runbook, start))

@@ -8,6 +8,7 @@ import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.ChatNotes;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.starter.lock.RunLocks;
 import dev.tasuki.starter.run.listing.RunIndex;
@@ -28,12 +29,15 @@ public record RunPages(
     RunLinks links,
     RunOccasions occasions,
     Allowances allowances) {
-  RunPage of(Person person, String id, UnaryOperator<RunView> checkOffers) {
+  RunPage of(
+      Person person, String id, Optional<ItemSelection> items, UnaryOperator<RunView> checkOffers) {
     viewers.check(person, id);
     RunView view;
     try {
       // The lock may have had another holder when the run asked for it.
-      view = viewers.view(person, RunLocks.live(viewers.view(person, temporal.view(id)), temporal));
+      view =
+          viewers.view(
+              person, RunLocks.live(viewers.view(person, temporal.view(id, items)), temporal));
     } catch (RunbookException e) {
       if (e.error() != RunbookError.NO_WORKER) {
         throw e;

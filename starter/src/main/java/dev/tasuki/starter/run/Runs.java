@@ -12,6 +12,7 @@ import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.plan.PlannedGates;
 import dev.tasuki.starter.plan.Plans;
@@ -200,14 +201,19 @@ public final class Runs {
   }
 
   /**
-   * One run, as the caller sees it.
+   * One run, as the caller sees it, with only some items of each long loop.
    *
    * @param id whole
    * @throws RunbookException {@code RUN_UNKNOWN}; {@code NOT_ALLOWED}; {@code NO_WORKER} with what
    *     Temporal itself knows
    */
   public RunPage page(Person person, String id) {
-    return pages.of(person, id, view -> withCheckedOffers(person, view));
+    return page(person, id, Optional.of(ItemSelection.SAMPLES));
+  }
+
+  /** The same with other items of its long loops, or without a selection with all of them. */
+  public RunPage page(Person person, String id, Optional<ItemSelection> items) {
+    return pages.of(person, id, items, view -> withCheckedOffers(person, view));
   }
 
   /** The run, with the reason for each of its fixes that the person cannot start. */

@@ -1,14 +1,19 @@
 package dev.tasuki.starter.run;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import com.google.common.util.concurrent.Striped;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Rerun;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.starter.run.listing.ListedRun;
+import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.lock.LockState;
@@ -25,11 +30,13 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import io.temporal.client.WorkflowExecutionDescription;
 import io.temporal.client.WorkflowOptions;
+import io.temporal.client.WorkflowQueryException;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowUpdateStage;
 import io.temporal.common.converter.DataConverter;
 import io.temporal.payload.context.WorkflowSerializationContext;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ScheduledExecutorService;
@@ -53,6 +60,11 @@ public final class TemporalRuns {
   private static final Duration QUEUE = Duration.ofSeconds(30);
 
   private final Striped<Semaphore> lanes = Striped.lazyWeakSemaphore(LANES, AT_ONCE);
+
+  /** Folded views of ended executions, which never change, and cost a worker a whole replay. */
+  private final Cache<List<Object>, RunView> endedViews =
+      CacheBuilder.newBuilder().maximumSize(50).expireAfterWrite(Duration.ofMinutes(10)).build();
+
   private final WorkflowClient client;
   private final ScheduledExecutorService deadlines;
   private final Duration patience;
@@ -202,38 +214,69 @@ public final class TemporalRuns {
    *     with it: {@code JOURNAL_UNREACHABLE}, {@code PAYLOAD_UNREACHABLE}, {@code TASK_FAILS}
    */
   public RunView view(String id) {
+    return view(id, Optional.empty());
+  }
+
+  /** Like {@link #view(String)}, with only some items of each long loop. */
+  public RunView folded(String id) {
+    return view(id, Optional.of(ItemSelection.SAMPLES));
+  }
+
+  /**
+   * Folded if there is a selection, unless the worker is older or has to be done without.
+   *
+   * @throws RunbookException {@code USAGE_WRONG} if the selection names no item of the run
+   */
+  public RunView view(String id, Optional<ItemSelection> items) {
     WorkflowExecutionDescription run = describe(id);
     return switch (run.getStatus()) {
       case WORKFLOW_EXECUTION_STATUS_TERMINATED, WORKFLOW_EXECUTION_STATUS_TIMED_OUT ->
-          closed.view(run);
+          closed.view(run, items.orElse(ItemSelection.SAMPLES));
       case WORKFLOW_EXECUTION_STATUS_COMPLETED,
           WORKFLOW_EXECUTION_STATUS_FAILED,
           WORKFLOW_EXECUTION_STATUS_CANCELED ->
-          ofEnded(id, run);
-      default -> ofOpen(id, run);
+          ofEnded(id, run, items);
+      default -> ofOpen(id, run, items);
     };
   }
 
   /** A worker is asked first: it may be of a newer release, whose histories only it replays. */
-  private RunView ofEnded(String id, WorkflowExecutionDescription run) {
-    RunView last;
+  private RunView ofEnded(
+      String id, WorkflowExecutionDescription run, Optional<ItemSelection> items) {
+    List<Object> key = List.of(run.getExecution().getRunId(), items);
+    RunView kept = endedViews.getIfPresent(key);
+    if (kept != null) {
+      return kept;
+    }
+    Optional<RunView> answer;
     try {
-      last = ask(id);
+      answer = ask(id, items);
     } catch (RunbookException unanswered) {
       LOG.debug("no worker shows {}, so its history is replayed here", id, unanswered);
-      return closed.view(run);
+      return closed.view(run, items.orElse(ItemSelection.SAMPLES));
     }
-    return closed.ended(run, last);
+    RunView last = answer.orElseThrow(() -> noSuchItem(items));
+    if (last.state().ended() && last.leftOut().isPresent()) {
+      endedViews.put(key, last);
+    }
+    // What an interrupted run leaves uncertain may be in any of its items.
+    return last.state().ended() || last.leftOut().isEmpty()
+        ? closed.ended(run, last)
+        : closed.view(run, items.orElse(ItemSelection.SAMPLES));
   }
 
-  private RunView ofOpen(String id, WorkflowExecutionDescription run) {
+  private RunView ofOpen(
+      String id, WorkflowExecutionDescription run, Optional<ItemSelection> items) {
     Optional<RunbookException> stalled =
         FailedTasks.repeats(run) ? failedTasks.cause(run) : Optional.empty();
     if (stalled.isPresent()) {
       throw stalled.get();
     }
     try {
-      return LiveProgress.in(ask(id), run.getRawDescription().getPendingActivitiesList(), data(id));
+      return LiveProgress.in(
+          ask(id, items).orElseThrow(() -> noSuchItem(items)),
+          run.getRawDescription().getPendingActivitiesList(),
+          data(id));
     } catch (RunbookException e) {
       throw causeOf(e, id).orElse(e);
     }
@@ -252,8 +295,32 @@ public final class TemporalRuns {
     }
   }
 
-  private RunView ask(String id) {
-    return query(id, RunOperations.VIEW, RunView.class, Text.of("no-worker.run"));
+  private Optional<RunView> ask(String id, Optional<ItemSelection> items) {
+    Text unanswered = Text.of("no-worker.run");
+    if (items.isPresent()) {
+      try {
+        return Optional.ofNullable(
+            client
+                .newUntypedWorkflowStub(id)
+                .query(RunOperations.FOLDED_VIEW, RunView.class, items.get()));
+      } catch (WorkflowQueryException e) {
+        LOG.debug("the worker of {} gives no folded view, and may be of an earlier release", id, e);
+      } catch (RuntimeException e) {
+        throw TemporalFailures.ofWorker(e, id, unanswered);
+      }
+    }
+    return Optional.of(query(id, RunOperations.VIEW, RunView.class, unanswered));
+  }
+
+  private static RunbookException noSuchItem(Optional<ItemSelection> items) {
+    return new RunbookException(
+        RunbookError.USAGE_WRONG,
+        Text.of("items.no-such-item", Bounded.line(items.orElseThrow().item(), 100)));
+  }
+
+  /** The loop items on which a run can be run again. */
+  public Rerun failedItems(String id) {
+    return query(id, RunOperations.FAILED_ITEMS, Rerun.class, Text.of("no-worker.run"));
   }
 
   /** Queries the state of a lock. A lock without a workflow is free. */

@@ -9,6 +9,7 @@ import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.failure.OpenFailures;
+import dev.tasuki.starter.failure.Reruns;
 import dev.tasuki.starter.identity.Identities;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.library.Runbooks;
@@ -79,9 +80,11 @@ final class SlackBeans {
       WorkerChoices choices,
       OnCallShifts shifts,
       FixStarts fixes,
+      Reruns reruns,
       OpenFailures failures) {
     return new StarterRunService(
-        runs, decisions, switching, locks, viewers, runbooks, choices, shifts, fixes, failures);
+        runs, decisions, switching, locks, viewers, runbooks, choices, shifts, fixes, reruns,
+        failures);
   }
 
   /** Empty where no Slack is configured. */

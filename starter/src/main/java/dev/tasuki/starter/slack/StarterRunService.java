@@ -19,9 +19,11 @@ import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.failure.OpenFailures;
+import dev.tasuki.starter.failure.Reruns;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.lock.RunLocks;
 import dev.tasuki.starter.oncall.OnCallShifts;
@@ -30,6 +32,7 @@ import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.slack.dialog.RunService;
+import dev.tasuki.starter.slack.dialog.RunService.OpenRun;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -48,6 +51,7 @@ record StarterRunService(
     WorkerChoices workers,
     OnCallShifts shifts,
     FixStarts fixes,
+    Reruns reruns,
     OpenFailures broken)
     implements RunService {
   private static final Set<String> ENDED =
@@ -107,6 +111,16 @@ record StarterRunService(
   }
 
   @Override
+  public RunPage page(Person person, String run, String step) {
+    return runs.page(person, runs.find(person, run), Optional.of(ItemSelection.of(step)));
+  }
+
+  @Override
+  public StartAnswer rerun(Person person, String run) {
+    return reruns.start(person, run);
+  }
+
+  @Override
   public List<OpenRun> open(Person person) {
     return runs.open(person, StarterRunService::openRun).stream()
         .filter(run -> !ENDED.contains(run.summary().state()))
@@ -125,7 +139,7 @@ record StarterRunService(
 
   @Override
   public Answer command(Person person, String run, CommandRequest request) {
-    return decisions.command(person, run, request);
+    return decisions.command(person, runs.find(person, run), request);
   }
 
   @Override

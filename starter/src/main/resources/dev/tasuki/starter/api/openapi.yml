@@ -104,6 +104,15 @@ paths:
     get:
       operationId: getRun
       summary: One run
+      description: >-
+        A folded view has counts and groups for each loop of more than five items, in "loops", and
+        the steps of only some items. Then "leftOut" counts what its lists lack. A view is folded
+        if you give any of these parameters, or if it would be larger than 1 MiB.
+      parameters:
+        - { name: folded, in: query, schema: { type: boolean, default: false } }
+        - { name: item, in: query, schema: { type: string }, description: The name or the path of the loop item whose steps are wanted. }
+        - { name: page, in: query, schema: { type: integer, minimum: 1, maximum: 1000 }, description: "Lists the items of each loop, 100 a page, failures first." }
+        - { name: state, in: query, schema: { type: string, enum: [unknown, failed, unreachable, skipped, running, undone, done, waiting] }, description: Lists only the items in this state. }
       responses:
         "200":
           description: Its state, its changes so far, and what it is waiting for
@@ -378,6 +387,19 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/FixAnswer" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/runs/{id}/rerun-failed:
+    parameters:
+      - $ref: "#/components/parameters/Run"
+    post:
+      operationId: rerunFailedItems
+      summary: Starts a new run on the failed loop items of an ended run. Only for members
+      responses:
+        "200":
+          description: The new run, or an earlier such run that is open or has changed something
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/StartAnswer" }
         default: { $ref: "#/components/responses/Problem" }
   /api/v1/temporary:
     get:
@@ -1097,6 +1119,46 @@ components:
               reasonText: { $ref: "#/components/schemas/Text" }
               remedy: { type: string }
         caveat: { type: string }
+        loops:
+          type: array
+          items:
+            type: object
+            properties:
+              path: { type: string }
+              title: { type: string }
+              total: { type: integer }
+              counts: { type: object, additionalProperties: { type: integer } }
+              groups:
+                type: array
+                items:
+                  type: object
+                  properties:
+                    state: { type: string, enum: [unknown, failed, unreachable, skipped, running, undone, done, waiting] }
+                    count: { type: integer }
+                    path: { type: string }
+                    names: { type: array, items: { type: string } }
+                    detail: { type: string }
+                    detailText: { $ref: "#/components/schemas/Text" }
+              items:
+                type: array
+                items:
+                  type: object
+                  properties:
+                    path: { type: string }
+                    name: { type: string }
+                    state: { type: string, enum: [unknown, failed, unreachable, skipped, running, undone, done, waiting] }
+                    detail: { type: string }
+                    detailText: { $ref: "#/components/schemas/Text" }
+              more: { type: boolean }
+        leftOut:
+          type: object
+          properties:
+            steps: { type: integer }
+            held: { type: integer }
+            covered: { type: integer }
+            undoable: { type: integer }
+            staying: { type: integer }
+            undone: { type: integer }
     RunChange:
       type: object
       required: [path, action, what, certain, undo, approvedBy, at]
@@ -1142,6 +1204,36 @@ components:
         asides: { type: array, items: { type: object, additionalProperties: true } }
         excluded: { type: array, items: { type: object, additionalProperties: true } }
         differenceTexts: { type: array, items: { $ref: "#/components/schemas/Text" } }
+        loops:
+          type: array
+          items:
+            type: object
+            properties:
+              path: { type: string }
+              items: { type: integer }
+              waves: { type: array, items: { type: integer } }
+              atOnce: { type: integer }
+              stopAfter: { type: integer }
+              tolerate: { type: integer }
+              groups:
+                type: array
+                items:
+                  type: object
+                  properties:
+                    state: { type: string, enum: [unknown, failed, unreachable, skipped, running, undone, done, waiting] }
+                    count: { type: integer }
+                    path: { type: string }
+                    names: { type: array, items: { type: string } }
+                    detail: { type: string }
+                    detailText: { $ref: "#/components/schemas/Text" }
+              others: { type: integer }
+              earlier: { type: string }
+              earlierText: { $ref: "#/components/schemas/Text" }
+        window:
+          type: object
+          properties:
+            longest: { type: string, format: duration }
+            standstill: { type: string, format: duration }
     HeldStep:
       type: object
       required: [path, revision, why, code, unknown, ways, since, action, input, changeable, needed, proof]
@@ -1164,6 +1256,14 @@ components:
           properties:
             kind: { type: string }
             repeats: { type: array, items: { type: string } }
+        previews:
+          type: array
+          items:
+            type: object
+            properties:
+              way: { type: string }
+              says: { type: string }
+              saysText: { $ref: "#/components/schemas/Text" }
     RunStep:
       type: object
       required: [path, depth, kind, title, action, state, detail, attempts]
@@ -1486,7 +1586,7 @@ components:
       properties:
         step: { type: string, description: "Empty only to abort the whole run." }
         revision: { type: integer, description: "How often the step was held; 0 for the whole run." }
-        wayOn: { type: string, enum: [retry, skip, done, undo, abort, pass, close], description: "undo rolls back the changes and ends the run as failed; abort ends it as aborted; close ends a held run without undoing anything, unless the outcome of a step is unknown." }
+        wayOn: { type: string, enum: [retry, skip, done, undo, abort, pass, close, skip-item, retry-failed], description: "undo rolls back the changes and ends the run as failed; abort ends it as aborted; close ends a held run without undoing anything, unless the outcome of a step is unknown." }
         undo: { type: boolean, default: false, description: "Only for abort; rolls back the changes first, where possible." }
         reason: { type: string, maxLength: 1000 }
         clickId: { $ref: "#/components/schemas/ClickId" }

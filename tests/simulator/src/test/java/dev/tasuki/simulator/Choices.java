@@ -26,7 +26,10 @@ final class Choices {
           Fault.REFUSED,
           Fault.REQUEST_LATE,
           Fault.SCRIPT_SLOW,
-          Command.RETRY_WITH_OTHER_INPUT);
+          Fault.CALLS_SHARED,
+          Command.RETRY_WITH_OTHER_INPUT,
+          Command.PASS_FREEZE,
+          Command.SKIP_ITEM);
 
   private final Optional<SplittableRandom> random;
   private final Map<String, String> written;

@@ -20,6 +20,8 @@ enum Command implements Deviation {
   UNDO,
   CLOSE,
   PASS_FREEZE,
+  SKIP_ITEM,
+  RETRY_FAILED,
   ABORT_AND_UNDO,
   ABORT_AND_LEAVE,
   CANCEL_IN_TEMPORAL,

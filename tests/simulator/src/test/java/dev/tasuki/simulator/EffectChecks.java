@@ -97,7 +97,16 @@ final class EffectChecks implements Scene.Observer {
             .count();
     int allowed =
         change
-            .map(it -> temporal.tries.getOrDefault(List.of(it, request.host()), Set.of()).size())
+            .map(
+                it ->
+                    temporal.tries.getOrDefault(List.of(it, request.host()), Set.of()).size()
+                        + (int)
+                            scene
+                                .targets
+                                .of(it)
+                                .filter(one -> one.request.byHand())
+                                .skip(1)
+                                .count())
             .orElse(1);
     Invariant.ONCE.require(
         before < Math.max(1, allowed),
@@ -139,6 +148,7 @@ final class EffectChecks implements Scene.Observer {
                         it.step().run().equals(effect.step().run())
                             && it.step().path().startsWith(items))
                 .filter(it -> !it.request.byHand() && !exemptions.mayOutliveItsLimits(it))
+                .filter(it -> it.equals(effect) || !exemptions.runsBesideTheRollback(it))
                 .map(it -> it.step().path().charAt(items.length()))
                 .distinct()
                 .count();

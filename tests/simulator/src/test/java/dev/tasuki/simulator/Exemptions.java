@@ -53,6 +53,11 @@ record Exemptions(Scene scene, SimulatedTemporal temporal) {
     return wasSetBackSince(effect.request.sent());
   }
 
+  /** Such a rollback "does not wait for it if it cannot be stopped, even beyond at-most". */
+  boolean runsBesideTheRollback(Effect script) {
+    return scene.statements.givenUp.contains(script.step());
+  }
+
   /** Without one, no engine could notice a silent loss of history. */
   boolean hasJournal() {
     return !scene.occurred.contains(Fault.NO_JOURNAL);

@@ -38,6 +38,8 @@ enum Fault implements Deviation {
   NOT_READY,
   /** The installation has no journal. */
   NO_JOURNAL,
+  /** Loop items share activities, so that a fault of one call hits the others too. */
+  CALLS_SHARED,
   NO_WORKER,
   HOST_DOWN,
   /** The host never comes back. */

@@ -22,6 +22,10 @@ record HoldAnswers(Scene scene, StepId step, HeldStep held) {
           Command.UNDO,
           Command.CLOSE,
           Command.PASS_FREEZE,
+          Command.PASS_FREEZE,
+          Command.SKIP_ITEM,
+          Command.SKIP_ITEM,
+          Command.RETRY_FAILED,
           Command.ABORT_AND_UNDO,
           Command.ABORT_AND_LEAVE);
 
@@ -33,6 +37,8 @@ record HoldAnswers(Scene scene, StepId step, HeldStep held) {
       case UNDO -> WayOn.UNDO;
       case CLOSE -> WayOn.CLOSE;
       case PASS_FREEZE -> WayOn.PASS;
+      case SKIP_ITEM -> WayOn.SKIP_ITEM;
+      case RETRY_FAILED -> WayOn.RETRY_FAILED;
       default -> WayOn.ABORT;
     };
   }
@@ -43,7 +49,12 @@ record HoldAnswers(Scene scene, StepId step, HeldStep held) {
 
   private boolean isPossible(Command command) {
     boolean deniesAnEffect = held.unknown() && effects().findAny().isPresent();
-    return (command == Command.CLOSE || held.ways().contains(way(command)))
+    // A responder can try these without an offer, and the run has to refuse what is not safe.
+    boolean tried =
+        command == Command.CLOSE
+            || (held.path().contains("/")
+                && List.of(Command.SKIP_ITEM, Command.RETRY_FAILED).contains(command));
+    return (tried || held.ways().contains(way(command)))
         && switch (command) {
           case RETRY_WITH_OTHER_INPUT -> held.changeable().contains("host") && !deniesAnEffect;
           case SKIP -> !deniesAnEffect;

@@ -2,6 +2,7 @@ package dev.tasuki.simulator;
 
 import com.google.common.base.Throwables;
 import com.google.common.collect.Comparators;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,7 +66,10 @@ record Play(
     Invariant.ENDS_OR_ASKS.require(
         due.equals(Instant.MAX), "a run neither goes on nor asks", temporal.runs.keySet());
     for (SimulatedExecution run : temporal.runs.values()) {
-      new ResultChecks(scene, new Exemptions(scene, temporal), run.interpreter().viewWhenStopped())
+      new ResultChecks(
+              scene,
+              new Exemptions(scene, temporal),
+              run.interpreter().viewWhenStopped(ItemSelection.SAMPLES))
           .check();
     }
     return Duration.between(BEGINS, temporal.advanced);

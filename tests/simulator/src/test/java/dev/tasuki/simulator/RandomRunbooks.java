@@ -169,7 +169,13 @@ final class RandomRunbooks {
     String item = "item" + count;
     ObjectNode each = step.putObject("foreach");
     each.put("in", any("['a', 'b']", "['a', 'b', 'c']")).put("as", item);
-    each.put("at-most", any(1, 2)).put("stop-after", any(1, 1, 3));
+    each.put("at-most", any(1, 2, 2)).put("stop-after", any(1, 1, 3));
+    if (chance(15)) {
+      each.putArray("waves").add(1).add("70%");
+    }
+    if (chance(20) && !where.cleanup) {
+      each.put("tolerate", any("1", "70%"));
+    }
     if (chance(6)) {
       each.put("max", 2);
     }

@@ -219,10 +219,18 @@ final class Responders {
             scene.now(),
             hold.prepare(command, chosen.map(Choices.Choice::degree).orElse(1)),
             way == WayOn.DONE ? "TICKET-1" : "");
+    List<HeldStep> before = way == WayOn.RETRY_FAILED ? holds(run) : List.of();
     if (send(order)) {
+      if (way == WayOn.RETRY_FAILED) {
+        scene.statements.retriedAll(run.workflowId(), before, holds(run));
+      }
       scene.occurred(command, order.fields().isEmpty() ? step : step + " " + order.fields());
       scene.statements.answered(step, held, command);
     }
+  }
+
+  private List<HeldStep> holds(RunReference run) {
+    return scene.engine.questions(run.workflowId()).map(it -> it.open().held()).orElse(List.of());
   }
 
   boolean abort(String id, boolean undo) {

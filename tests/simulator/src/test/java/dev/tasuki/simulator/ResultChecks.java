@@ -100,8 +100,12 @@ record ResultChecks(Scene scene, Exemptions exemptions, RunView view) {
     List<Effect> there =
         undos.stream().filter(it -> it.request.host().equals(effect.request.host())).toList();
     Invariant.UNDO_REACHES.require(!there.isEmpty(), "the undo went to another host", effect);
+    // After a setback, a responder cannot tell which of two effects the run asks about.
+    boolean typed = scene.wasSetBack() && scene.statements.confirmed.contains(effect.step());
     Invariant.UNDO_REACHES.require(
-        !needsReceipt || there.stream().anyMatch(it -> it.request.value().equals(effect.receipt)),
+        !needsReceipt
+            || typed
+            || there.stream().anyMatch(it -> it.request.value().equals(effect.receipt)),
         "the undo did not get the output of its change",
         effect);
   }

@@ -56,6 +56,9 @@ final class Scene {
   /** Until when a fault or a person keeps the runs from going on. */
   Instant disturbedUntil;
 
+  /** Whether two loop items already share an activity, as only more do in a real run. */
+  boolean sharesCalls;
+
   private final Instant begins;
   private final List<Supplier<String>> account = new ArrayList<>();
   private int clicks;
@@ -92,6 +95,10 @@ final class Scene {
     if (choices.at("the installation", 0.5, List.of(Fault.NO_JOURNAL)).isPresent()) {
       occurred(Fault.NO_JOURNAL, "the installation");
       worker.journal = Journal.NONE;
+    }
+    sharesCalls = choices.at("the loops", 0.6, List.of(Fault.CALLS_SHARED)).isPresent();
+    if (sharesCalls) {
+      occurred(Fault.CALLS_SHARED, "the loops");
     }
     for (Plan.Started one : plan.started) {
       StartRecord start =

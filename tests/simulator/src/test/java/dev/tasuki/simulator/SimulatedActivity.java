@@ -6,11 +6,14 @@ import dev.tasuki.activities.dispatch.Heartbeats;
 import dev.tasuki.activities.trust.Caller;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.SharedAnswer;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import dev.tasuki.workflows.payload.TasukiData;
 import dev.tasuki.workflows.run.ActivityPolicies;
+import dev.tasuki.workflows.run.CallSharing;
 import dev.tasuki.workflows.run.Failures;
 import io.temporal.activity.ActivityCancellationType;
 import io.temporal.activity.ActivityOptions;
@@ -23,6 +26,8 @@ import io.temporal.failure.ActivityFailure;
 import io.temporal.failure.ApplicationFailure;
 import io.temporal.failure.CanceledFailure;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,7 +47,8 @@ final class SimulatedActivity {
   private final Database database;
   private final RunOrder.Call call;
   private final ActivityOptions options;
-  private final Set<String> doubts;
+  private final Optional<CallSharing.Shared> shared;
+  private final Map<String, Set<String>> doubts;
   private final Database.Cell<Optional<Delivery>> current;
   private final Database.Cell<Integer> attempts;
   private final Database.Cell<Boolean> cancelled;
@@ -51,12 +57,17 @@ final class SimulatedActivity {
   private final Database.Cell<Optional<RuntimeException>> lastFailure;
 
   SimulatedActivity(
-      SimulatedTemporal temporal, SimulatedExecution run, RunOrder.Call call, Set<String> doubts) {
+      SimulatedTemporal temporal,
+      SimulatedExecution run,
+      RunOrder.Call first,
+      Optional<CallSharing.Shared> shared,
+      Map<String, Set<String>> doubts) {
     this.temporal = temporal;
     this.scene = temporal.scene;
     this.database = temporal.database;
     this.run = run;
-    this.call = call;
+    this.call = shared.map(CallSharing.Shared::call).orElse(first);
+    this.shared = shared;
     this.doubts = doubts;
     options = ActivityPolicies.of(call);
     current = database.cell(Optional.empty());
@@ -65,6 +76,14 @@ final class SimulatedActivity {
     over = database.cell(false);
     heartbeat = database.cell(Map.of());
     lastFailure = database.cell(Optional.empty());
+  }
+
+  List<RunOrder.Call> members() {
+    return shared.map(CallSharing.Shared::members).orElse(List.of(call));
+  }
+
+  private String point() {
+    return Delivery.point(run.id(), members().getFirst().activity(), members().getFirst().input());
   }
 
   void schedule() {
@@ -93,8 +112,7 @@ final class SimulatedActivity {
           case CHANGE -> current.get().filter(Delivery::isFaulty).isPresent() ? 0.2 : 0.04;
           default -> 0.008;
         };
-    temporal.mayInterrupt(
-        run.id(), Delivery.point(run.id(), call.activity(), call.input()) + " " + moment, chance);
+    temporal.mayInterrupt(run.id(), point() + " " + moment, chance);
   }
 
   private boolean isOpen() {
@@ -113,7 +131,18 @@ final class SimulatedActivity {
       database.after(Duration.between(scene.now(), temporal.noWorkerUntil), this::dispatch);
       return;
     }
-    Delivery delivery = Delivery.of(scene, run.id(), call.activity(), call.input(), doubts);
+    List<Delivery> deliveries =
+        members().stream()
+            .map(
+                it ->
+                    Delivery.of(
+                        scene,
+                        run.id(),
+                        it.activity(),
+                        it.input(),
+                        doubts.getOrDefault(it.id(), Set.of())))
+            .toList();
+    Delivery delivery = deliveries.getFirst();
     current.set(Optional.of(delivery));
     attempts.set(attempts.get() + 1);
     Optional<Duration> silence =
@@ -133,11 +162,16 @@ final class SimulatedActivity {
         });
     interruptAs("has begun");
     scene.clock.after(
-        delivery.stalls() ? limit.plusSeconds(3L * delivery.degree()) : WORK,
-        () -> execute(delivery));
+        deliveries.stream()
+            .filter(Delivery::stalls)
+            .findFirst()
+            .map(it -> limit.plusSeconds(3L * it.degree()))
+            .orElse(WORK),
+        () -> execute(deliveries));
   }
 
-  private void execute(Delivery delivery) {
+  private void execute(List<Delivery> deliveries) {
+    Delivery delivery = deliveries.getFirst();
     ActivityTask task =
         new ActivityTask(
             call.activity(),
@@ -149,12 +183,15 @@ final class SimulatedActivity {
             _ -> {},
             _ -> {},
             scene::nanos);
-    Optional<Object> result = scene.worker.execute(task, delivery);
+    Optional<Object> result =
+        shared.isPresent()
+            ? scene.worker.execute(task, call.input(), deliveries)
+            : scene.worker.execute(task, delivery);
+    Duration delay = Collections.max(deliveries.stream().map(it -> it.delay).toList());
     interruptAs("has acted");
     Duration takes =
         delivery.has(Fault.ANSWER_LATE) ? Duration.ofMillis(900L * delivery.degree()) : WORK;
-    result.ifPresent(
-        it -> scene.clock.after(takes.plus(delivery.delay), () -> complete(delivery, it)));
+    result.ifPresent(it -> scene.clock.after(takes.plus(delay), () -> complete(delivery, it)));
   }
 
   private Heartbeats.Standing beat(Delivery delivery, SortedMap<String, Object> details) {
@@ -171,14 +208,15 @@ final class SimulatedActivity {
     }
     if (result instanceof ApplicationFailure failure) {
       retryOrFail(failure);
+    } else if (result instanceof SharedAnswer answer) {
+      end(
+          CallSharing.answered(
+              shared.orElseThrow(), Json.read(Json.write(answer), SharedAnswer.class)));
     } else {
       if (result instanceof ProbeAnswer) {
-        scene.say(
-            "%s: %s",
-            Delivery.point(run.id(), call.activity(), call.input()),
-            result.getClass().getSimpleName());
+        scene.say("%s: %s", point(), result.getClass().getSimpleName());
       }
-      end(new Event.Answered(call.id(), result));
+      end(only(new Event.Answered(call.id(), result)));
     }
   }
 
@@ -241,9 +279,18 @@ final class SimulatedActivity {
                 RetryState.RETRY_STATE_UNSPECIFIED,
                 "",
                 cause));
-    scene.say(
-        "%s fails: %s",
-        Delivery.point(run.id(), call.activity(), call.input()), failure.withCode());
+    end(
+        shared
+            .map(it -> CallSharing.failed(it, failure))
+            .orElse(only(new Event.Failed(call.id(), failure))));
+  }
+
+  private static CallSharing.Outcome only(Event event) {
+    return new CallSharing.Outcome(List.of(event), List.of(), List.of());
+  }
+
+  private void check(String id, CallFailure failure) {
+    scene.say("%s %s fails: %s", run.id(), id, failure.withCode());
     Invariant.APPROVED.require(
         failure.code() != RunbookError.APPROVAL_UNPROVEN
             && failure.code() != RunbookError.RUN_UNPROVEN,
@@ -251,11 +298,15 @@ final class SimulatedActivity {
         failure.message());
     Invariant.ENDS_OR_ASKS.require(
         failure.code() != RunbookError.INTERNAL_ERROR, "the worker has crashed", failure.message());
-    end(new Event.Failed(call.id(), failure));
   }
 
-  private void end(Event event) {
+  private void end(CallSharing.Outcome outcome) {
+    for (Event event : outcome.events()) {
+      if (event instanceof Event.Failed(String id, CallFailure failure)) {
+        check(id, failure);
+      }
+    }
     over.set(true);
-    run.take(event);
+    run.take(outcome);
   }
 }

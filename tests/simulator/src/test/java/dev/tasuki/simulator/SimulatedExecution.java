@@ -13,7 +13,9 @@ import dev.tasuki.workflows.interpreter.Interpreter;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
+import dev.tasuki.workflows.run.CallSharing;
 import dev.tasuki.workflows.run.Carried;
 import dev.tasuki.workflows.run.Lineages;
 import dev.tasuki.workflows.run.RunInput;
@@ -25,11 +27,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * One execution of a run: the real interpreter, its history, and what {@code RunbookWorkflow} does
@@ -51,6 +55,12 @@ final class SimulatedExecution {
   private final Database.Cell<Boolean> open;
   private final Map<String, Runnable> cancellations = new HashMap<>();
   private final Deque<Event> inbox = new ArrayDeque<>();
+  private final Deque<RunOrder> ordered = new ArrayDeque<>();
+  private final Set<String> alone = new HashSet<>();
+
+  /** By call, the doubts that forbade it when it was ordered. */
+  private final Map<String, Set<String>> doubtsOfCalls = new HashMap<>();
+
   private Optional<State> cached = Optional.empty();
   private boolean working;
 
@@ -155,21 +165,66 @@ final class SimulatedExecution {
 
   /** Does what one workflow task does. */
   void take(Event event) {
-    inbox.add(event);
+    take(new CallSharing.Outcome(List.of(event), List.of(), List.of()));
+  }
+
+  void take(CallSharing.Outcome outcome) {
+    inbox.addAll(outcome.events());
+    outcome.alone().forEach(it -> alone.add(it.id()));
+    Stream.concat(outcome.alone().stream(), outcome.putOff().stream())
+        .filter(it -> interpreter().awaits(it.id()))
+        .forEach(ordered::add);
     if (working) {
       return;
     }
     working = true;
+    do {
+      handleInbox();
+      obeyAll();
+    } while (!inbox.isEmpty() && isOpen());
+    inbox.clear();
+    working = false;
+    afterTask();
+  }
+
+  private void handleInbox() {
     while (!inbox.isEmpty() && isOpen()) {
       Event next = inbox.removeFirst();
       List<RunOrder> orders = interpreter().handle(next, scene.now());
       state().doubts.learn(next, orders, scene.now());
       append(new Entry(scene.now(), Optional.of(next), orders));
-      orders.forEach(this::obey);
+      orders.forEach(this::queue);
     }
-    inbox.clear();
-    working = false;
-    afterTask();
+  }
+
+  private void queue(RunOrder order) {
+    if (order instanceof RunOrder.Call call) {
+      doubtsOfCalls.put(call.id(), state().doubts.beside(call, scene.now()));
+    }
+    ordered.add(order);
+  }
+
+  private void obeyAll() {
+    while (!ordered.isEmpty()) {
+      obey(ordered.removeFirst());
+    }
+  }
+
+  private void call(RunOrder.Call call) {
+    boolean shares =
+        scene.sharesCalls
+            && !alone.remove(call.id())
+            && interpreter().memory().follows(RuleChange.ITEMS_SHARE_CALLS);
+    Optional<CallSharing.Shared> shared =
+        shares ? new CallSharing(2).take(call, ordered) : Optional.empty();
+    SimulatedActivity activity = new SimulatedActivity(temporal, this, call, shared, doubtsOfCalls);
+    for (RunOrder.Call member : activity.members()) {
+      temporal.called(id(), member);
+      if (shared.isEmpty() || CallSharing.isCancelledWith(member)) {
+        database.put(cancellations, member.id(), activity::cancel);
+      }
+    }
+    activity.schedule();
   }
 
   private void append(Entry entry) {
@@ -193,7 +248,7 @@ final class SimulatedExecution {
     if (interpreter().resting() && !interpreter().busy()) {
       open.set(false);
       Carried carried =
-          new Carried(
+          Carried.of(
               interpreter().memory(),
               Lineages.forNext(interpreter().lineage(), ids),
               new TreeMap<>());
@@ -211,13 +266,7 @@ final class SimulatedExecution {
 
   private void obey(RunOrder order) {
     switch (order) {
-      case RunOrder.Call call -> {
-        temporal.called(id(), call);
-        SimulatedActivity activity =
-            new SimulatedActivity(temporal, this, call, state().doubts.beside(call, scene.now()));
-        database.put(cancellations, call.id(), activity::cancel);
-        activity.schedule();
-      }
+      case RunOrder.Call call -> call(call);
       case RunOrder.StartTimer timer -> startTimer(timer.id(), timer.duration());
       case RunOrder.CancelTimer timer -> cancel(timer.id());
       case RunOrder.CancelCall call -> cancel(call.id());
@@ -264,6 +313,9 @@ final class SimulatedExecution {
         time.plus(SimulatedClock.LATENCY),
         () -> {
           if (!cancelled.get()) {
+            if (id.matches(".*wait\\d+:[^/]*")) {
+              temporal.advanced = scene.now();
+            }
             take(new Event.TimerFired(id));
           }
         });
@@ -340,12 +392,13 @@ final class SimulatedExecution {
           Duration left = Duration.between(scene.now(), entry.at.plus(timer.duration()));
           startTimer(timer.id(), Comparators.max(left, Duration.ZERO));
         } else if (order instanceof RunOrder.Call call && pending.contains(call.id())) {
-          obey(call);
+          queue(call);
         } else if (order instanceof RunOrder.CancelCall call) {
           database.soon(() -> cancel(call.id()));
         }
       }
     }
+    obeyAll();
     afterTask();
   }
 }

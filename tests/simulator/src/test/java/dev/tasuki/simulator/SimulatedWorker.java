@@ -6,6 +6,7 @@ import dev.tasuki.activities.dispatch.ActivityTask;
 import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.activities.dispatch.HandlerList;
 import dev.tasuki.activities.dispatch.Heartbeats;
+import dev.tasuki.activities.dispatch.SharedActivity;
 import dev.tasuki.activities.dispatch.StoreEvidence;
 import dev.tasuki.activities.dispatch.UnansweredHeartbeat;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
@@ -26,6 +27,8 @@ import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Canceller;
+import dev.tasuki.protocol.activity.SharedAnswer;
+import dev.tasuki.protocol.activity.SharedCall;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateRequest;
@@ -58,6 +61,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * The worker's real dispatch, trust, fence and script handlers, connected to the simulated world.
@@ -117,7 +122,39 @@ final class SimulatedWorker {
         .filter(_ -> !attempt.dead && !attempt.has(Fault.WORKER_DIES_BEFORE_IT_REPORTS));
   }
 
+  /** The same for a shared activity. Its calls run in turn, and a death ends all that follow. */
+  Optional<Object> execute(ActivityTask task, Object input, List<Delivery> attempts) {
+    SharedActivity.Threads inTurn =
+        calls ->
+            IntStream.range(0, calls.size())
+                .mapToObj(
+                    i -> {
+                      delivery = Optional.of(attempts.get(i));
+                      delivery().dead = delivery().has(Fault.WORKER_DIES_AT_ONCE);
+                      return attempts.stream().anyMatch(it -> it.dead)
+                          ? SharedAnswer.Result.PUT_OFF
+                          : calls.get(i).get();
+                    })
+                .toList();
+    return Optional.of(
+            run(task, attempts.getFirst(), Json.read(Json.write(input), SharedCall.class), inTurn))
+        .filter(
+            _ ->
+                attempts.stream()
+                    .noneMatch(it -> it.dead || it.has(Fault.WORKER_DIES_BEFORE_IT_REPORTS)));
+  }
+
   private Object run(ActivityTask task, Delivery attempt) {
+    // Reads that share an activity run on threads, against the real clock.
+    Object input =
+        attempt.input instanceof ActionCall call && !call.next().isEmpty()
+            ? call.followedBy(List.of())
+            : attempt.input;
+    return run(task, attempt, input, _ -> List.of());
+  }
+
+  private Object run(
+      ActivityTask task, Delivery attempt, Object input, SharedActivity.Threads threads) {
     delivery = Optional.of(attempt);
     dispatch = dispatch.or(() -> Optional.of(start()));
     ActivityTask faulty =
@@ -127,25 +164,21 @@ final class SimulatedWorker {
             task.attempt(),
             task.startToClose(),
             task.heartbeat(),
-            new Fences(task.heartbeats(), attempt),
+            new Fences(task.heartbeats(), this::delivery),
             task.lines(),
             task.encoder(),
-            () -> scene.nanos() + attempt.delay.toNanos());
-    // Reads that share an activity run on threads, against the real clock.
-    Object input =
-        attempt.input instanceof ActionCall call && !call.next().isEmpty()
-            ? call.followedBy(List.of())
-            : attempt.input;
+            () -> scene.nanos() + delivery().delay.toNanos());
     try {
-      return dispatch.orElseThrow().execute(faulty, new EncodedValues(input));
+      return dispatch.orElseThrow().execute(faulty, new EncodedValues(input), threads);
     } catch (ApplicationFailure failure) {
       return failure;
     }
   }
 
-  private record Fences(Heartbeats temporal, Delivery delivery) implements Heartbeats {
+  private record Fences(Heartbeats temporal, Supplier<Delivery> running) implements Heartbeats {
     @Override
     public Heartbeats.Standing beat(SortedMap<String, Object> details) {
+      Delivery delivery = running.get();
       delivery.diesIf(Fault.WORKER_DIES_BEFORE_THE_FENCE);
       if (delivery.delay.isPositive()) {
         return Heartbeats.Standing.GONE;

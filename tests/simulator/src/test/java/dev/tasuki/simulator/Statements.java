@@ -47,6 +47,9 @@ final class Statements {
   /** By run, what was shown to the responder who ordered its rollback. */
   final Map<String, RollbackPreview> previews = new HashMap<>();
 
+  /** The steps with an unknown outcome at which a responder has ordered a rollback. */
+  final Set<StepId> givenUp = new HashSet<>();
+
   private final Set<Effect> dealtWith = new HashSet<>();
   private final Scene scene;
 
@@ -81,10 +84,33 @@ final class Statements {
           skipped.add(step.run());
         }
       }
+      case SKIP_ITEM -> {
+        Invariant.KNOWS_FIRST.require(
+            !held.unknown(), "an item was skipped with an unknown outcome", step);
+        skipped.add(step.run());
+      }
       case CONFIRM -> confirmed.add(step);
       case PASS_FREEZE -> passed.add(step);
       case CLOSE -> closed.add(step.run());
+      case UNDO, ABORT_AND_UNDO -> {
+        if (held.unknown()) {
+          givenUp.add(step);
+        }
+      }
       default -> {}
+    }
+  }
+
+  /** Takes each hold that one command for all failed items has ended for a retry of its own. */
+  void retriedAll(String run, List<HeldStep> before, List<HeldStep> after) {
+    for (HeldStep held : before) {
+      if (after.stream()
+          .noneMatch(it -> it.path().equals(held.path()) && it.revision() == held.revision())) {
+        StepId step = new StepId(run, held.path());
+        Invariant.KNOWS_FIRST.require(
+            !held.unknown(), "an unknown outcome was retried with the failed items", step);
+        held.retry().ifPresent(_ -> retried(step, held));
+      }
     }
   }
 
@@ -105,7 +131,8 @@ final class Statements {
     boolean forgotten = scene.wasSetBack();
     for (Effect effect : scene.targets.effects) {
       // Only what the retry has announced may happen again.
-      if (!forgotten && !held.retry().orElseThrow().repeats().contains(effect.step().path())) {
+      boolean announced = held.retry().orElseThrow().repeats().contains(effect.step().path());
+      if (!forgotten && !announced) {
         continue;
       }
       if ((isDealtWith(effect) && !forgotten)
@@ -118,7 +145,7 @@ final class Statements {
       effect.repeatableFrom = keepsToken ? effect.began.plus(Targets.TOKEN_LIFE) : scene.now();
       effect.disowned |=
           held.unknown() && repeat != Repeat.SAFE && (repeat != Repeat.ATTACH || forgotten);
-      if (!keepsToken && repeat != Repeat.SAFE) {
+      if (!keepsToken && repeat != Repeat.SAFE && (announced || held.unknown())) {
         dealtWith.add(effect);
       }
     }

@@ -9,6 +9,7 @@ import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Rerun;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.SwitchRecord;
@@ -16,6 +17,7 @@ import dev.tasuki.runs.signed.TakeRecord;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.runs.view.parts.OpenItems;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
@@ -31,6 +33,7 @@ import dev.tasuki.workflows.interpreter.holds.HeldSteps;
 import dev.tasuki.workflows.interpreter.locks.Locks;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
@@ -45,6 +48,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The state machine that executes a run. It takes an event, returns orders for the workflow, and
@@ -138,23 +142,23 @@ public final class Interpreter {
   }
 
   public RunView view() {
-    return views.view();
+    return views.view(ItemSelection.SAMPLES);
   }
 
   /**
    * The view of a run that will never continue. A change is normally marked as begun only when its
    * attempt ends, so this marks every change in flight as possibly made.
    */
-  public RunView viewWhenStopped() {
+  public RunView viewWhenStopped(ItemSelection selection) {
     for (StepMemory step : run.memory.steps.values()) {
       if (step.phase() instanceof StepPhase.Acting || step.phase() instanceof StepPhase.Probing) {
         step.tries.act();
       }
     }
-    return view();
+    return views.view(selection);
   }
 
-  /** Like {@link #view}, at a cost that does not grow with the run. */
+  /** Like {@link #view}, but with only the steps around the one in focus. */
   public RunExcerpt excerpt() {
     return views.excerpt();
   }
@@ -162,6 +166,28 @@ public final class Interpreter {
   /** What the run waits for, without the cost of a view. */
   public OpenItems openItems() {
     return views.openItems();
+  }
+
+  /** As {@link RunViews#folded}. */
+  public Optional<RunView> folded(ItemSelection selection) {
+    return views.folded(selection);
+  }
+
+  /** The view that goes into the history, which an earlier release must be able to replay. */
+  public RunView announced() {
+    return run.memory.follows(RuleChange.LONG_LOOPS_ARE_FOLDED)
+        ? folded(ItemSelection.SAMPLES).orElseThrow()
+        : view().withLoops(List.of(), Optional.empty());
+  }
+
+  /** As {@link RunViews#unseen}. */
+  public OpenItems unseen(Predicate<String> isNew) {
+    return views.unseen(isNew);
+  }
+
+  /** The items on which the run can be run again. */
+  public Rerun failedItems() {
+    return views.failedItems();
   }
 
   public boolean awaits(String call) {

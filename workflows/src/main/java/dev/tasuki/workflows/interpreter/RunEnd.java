@@ -62,6 +62,7 @@ final class RunEnd {
       if (!walk.cancel(run.tree.root())) {
         return;
       }
+      dropIdleHolds();
       attempts.startDueCleanUps();
       if (attempts.cleanUpsDelayUndo()) {
         return;
@@ -87,6 +88,21 @@ final class RunEnd {
     // Pending calls end with the run, so wait for those that must complete, such as a review.
     if (over && run.memory.pending.values().stream().noneMatch(p -> p.purpose().outlives())) {
       finish(ending);
+    }
+  }
+
+  /**
+   * The preparation of a request can hold a step whose group has not begun, and so is not stopped.
+   */
+  private void dropIdleHolds() {
+    if (run.memory.follows(RuleChange.ENDING_DROPS_IDLE_HOLDS)) {
+      run.holds().keySet().stream()
+          .map(run.tree::node)
+          .filter(it -> !it.aside())
+          .map(run::step)
+          .filter(it -> !it.mayHaveChanged() && !it.tries.unknown())
+          .toList()
+          .forEach(StepMemory::dropHold);
     }
   }
 

@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.json.JsonSize;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.api.failure.v1.Failure;
 import io.temporal.common.converter.CodecDataConverter;
@@ -55,6 +56,11 @@ public final class TasukiData {
   /** Where there is no store: what a store would have to give fails clearly. */
   public static DataConverter converter() {
     return converter(Optional.empty());
+  }
+
+  /** Whether a value is small enough to be sent without the store. */
+  public static boolean fitsWhole(Object value) {
+    return JsonSize.isAtMost(value, ClaimCheck.WHOLE_BYTES);
   }
 
   /** Whether a value is encrypted, or stands for one in the store. */

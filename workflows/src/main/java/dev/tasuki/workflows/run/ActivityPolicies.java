@@ -2,6 +2,7 @@ package dev.tasuki.workflows.run;
 
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.protocol.activity.ActionPhase;
+import dev.tasuki.protocol.activity.SharedCall;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import io.temporal.activity.ActivityCancellationType;
@@ -93,7 +94,9 @@ public final class ActivityPolicies {
    * default queue. So a manual task can be given out while its target's pool is down.
    */
   private static String queue(RunOrder.Call call) {
-    return call.input() instanceof ActionCall action
+    Object first =
+        call.input() instanceof SharedCall shared ? shared.calls().getFirst() : call.input();
+    return first instanceof ActionCall action
             && ActionPhase.of(call.activity()) != ActionPhase.RESET_CHECK
         ? action.target().pool().map(TaskQueues::ofPool).orElse(TaskQueues.DEFAULT)
         : TaskQueues.DEFAULT;

@@ -1,11 +1,13 @@
 package dev.tasuki.workflows.run;
 
+import dev.tasuki.protocol.activity.SharedAnswer;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import io.temporal.workflow.CancellationScope;
 import io.temporal.workflow.TimerOptions;
 import io.temporal.workflow.Workflow;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -54,6 +56,48 @@ final class CallsAndTimers {
                     }));
   }
 
+  /**
+   * Sends the calls in one activity.
+   *
+   * @param again takes what is left to send, once the activity has ended
+   */
+  void call(CallSharing.Shared shared, Consumer<CallSharing.Outcome> again) {
+    portions.send(Math.ceilDiv(shared.members().size(), CallSharing.CALLS_OF_ONE_WEIGHT));
+    CancellationScope scope =
+        Workflow.newDetachedCancellationScope(
+            () ->
+                ActivityPolicies.stub(shared.call())
+                    .executeAsync(
+                        shared.call().activity(), SharedAnswer.class, shared.call().input())
+                    .handle(
+                        (answer, failure) -> {
+                          CallSharing.Outcome outcome =
+                              failure == null
+                                  ? CallSharing.answered(shared, answer)
+                                  : CallSharing.failed(shared, Failures.of(failure));
+                          ended(shared, outcome.events());
+                          again.accept(outcome);
+                          return true;
+                        }));
+    shared.members().stream()
+        .filter(CallSharing::isCancelledWith)
+        .forEach(it -> scopes.put(it.id(), scope));
+    scope.run();
+  }
+
+  private void ended(CallSharing.Shared shared, List<Event> events) {
+    for (RunOrder.Call member : shared.members()) {
+      scopes.remove(member.id());
+      for (Event event : events) {
+        if (event instanceof Event.Failed(String id, CallFailure failure)
+            && id.equals(member.id())) {
+          failures.accept(member, failure);
+        }
+      }
+    }
+    events.forEach(inbox);
+  }
+
   /** Whether a call was answered without an activity since this was asked last. */
   boolean answeredEarly() {
     boolean answered = answeredEarly;
@@ -90,7 +134,7 @@ final class CallsAndTimers {
 
   /** Starts an activity or a child; may wait for the next workflow task. */
   void send(String id, Runnable what) {
-    portions.send();
+    portions.send(1);
     begin(id, what);
   }
 

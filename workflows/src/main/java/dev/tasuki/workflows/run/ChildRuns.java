@@ -131,6 +131,7 @@ public final class ChildRuns {
                 ? ParentClosePolicy.PARENT_CLOSE_POLICY_REQUEST_CANCEL
                 : ParentClosePolicy.PARENT_CLOSE_POLICY_ABANDON)
         .setCancellationType(ChildWorkflowCancellationType.WAIT_CANCELLATION_COMPLETED)
+        .setWorkflowTaskTimeout(LargeRuns.taskTimeout(order.runbook().definition()))
         .setStaticSummary(order.summary())
         .setTypedSearchAttributes(attributes)
         .setMemo(RunMemo.of(order.runbook().definition(), start))

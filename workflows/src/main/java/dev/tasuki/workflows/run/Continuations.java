@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.run;
 
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.json.PackedJson;
 import dev.tasuki.workflows.interpreter.Interpreter;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
@@ -34,12 +35,19 @@ final class Continuations {
    */
   private static final long PATIENCE = 2_000;
 
+  private static final int COMPRESSION = 10;
+
+  /** The calls of loop items share activities, so a short history can still take long to replay. */
+  private static final int MOST_HEARD_WITH_LOOPS = 600;
+
   private long ripe;
+  private int heard;
   private boolean cancelled;
 
   /** The SDK closes a cancelled run instead of letting it go on as new: its undo would be lost. */
   void hear(Event event) {
     cancelled |= event instanceof Event.CancelRequested;
+    heard++;
   }
 
   /**
@@ -51,7 +59,8 @@ final class Continuations {
       return !cancelled;
     }
     WorkflowInfo info = Workflow.getInfo();
-    return info.isContinueAsNewSuggested()
+    boolean slowToReplay = heard >= MOST_HEARD_WITH_LOOPS && interpreter.memory().isCarriedPacked();
+    return (info.isContinueAsNewSuggested() || slowToReplay)
         && due(
             info.getHistoryLength(),
             info.getHistorySize(),
@@ -59,7 +68,7 @@ final class Continuations {
             interpreter.awaitsChildren());
   }
 
-  /** Whether it goes on now, once Temporal has suggested it. */
+  /** Whether it goes on now, once its history is long. */
   boolean due(long events, long historyBytes, RunMemory memory, boolean awaitsChildren) {
     if (historyBytes >= FULL_BYTES && memory.follows(RuleChange.LARGE_HISTORY_IS_FULL)) {
       return true;
@@ -68,11 +77,18 @@ final class Continuations {
     if (events < ripe || (awaitsChildren && !full)) {
       return false;
     }
-    if (!full && Json.write(memory).length() > LIGHT) {
+    if (!full && isHeavy(memory)) {
       ripe = events + PATIENCE;
       return false;
     }
     return true;
+  }
+
+  /** The size after compression could differ in a replay, so this assumes the usual ratio. */
+  private static boolean isHeavy(RunMemory memory) {
+    return memory.isCarriedPacked()
+        ? PackedJson.json(memory).length > (long) LIGHT * COMPRESSION
+        : Json.write(memory).length() > LIGHT;
   }
 
   /** Ends this execution; nothing after it runs. */
@@ -85,12 +101,12 @@ final class Continuations {
                     .map(
                         tags ->
                             tags.following(interpreter.memory())
-                                .attributes(interpreter.view().state()))
+                                .attributes(interpreter.excerpt().view().state()))
                     .orElseGet(Workflow::getTypedSearchAttributes))
             .setMemo(RunMemo.of(input.runbook().definition(), input.start().body()))
             .build(),
         input.goingOn(
-            new Carried(
+            Carried.of(
                 interpreter.memory(),
                 Lineages.forNext(interpreter.lineage(), Lineages.RunIds.of(Workflow.getInfo())),
                 messages)));

@@ -84,6 +84,20 @@ public final class Failures {
     };
   }
 
+  /** Of one of the calls that have shared an activity. */
+  static CallFailure reportedBy(FailureDetails details) {
+    return new CallFailure(
+        code(details.code()),
+        details.messageText(),
+        false,
+        false,
+        details.retryAfter(),
+        Optional.of(details.noted()).filter(it -> !it.isEmpty()),
+        details.reset(),
+        details.standstill(),
+        details.untouched());
+  }
+
   /** Of a read that failed for good inside the activity of an earlier one. */
   static CallFailure of(FailureDetails reported) {
     return CallFailure.refused(code(reported.code()), reported.messageText());

@@ -10,14 +10,17 @@ import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Rerun;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.TakeRecord;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.Interpreter;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.payload.TasukiData;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -25,6 +28,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The update, signal and query handlers of a run. They are a separate object, because a workflow
@@ -220,6 +224,26 @@ public final class RunHandlers implements RunOperations {
 
   @Override
   public RunView view() {
-    return noted.apply(lines.over(run.get().view()));
+    RunView whole = noted.apply(lines.over(run.get().view()));
+    if (whole.loops().isEmpty() || TasukiData.fitsWhole(whole)) {
+      return whole;
+    }
+    // Clients of earlier releases do not know that a view can be folded.
+    RunView folded = foldedView(ItemSelection.SAMPLES).orElseThrow();
+    return folded.withNotes(
+        Stream.concat(
+                Stream.of(Text.of("items.too-many-to-show")),
+                folded.progress().noteTexts().stream())
+            .toList());
+  }
+
+  @Override
+  public Optional<RunView> foldedView(ItemSelection selection) {
+    return run.get().folded(selection).map(lines::over).map(noted);
+  }
+
+  @Override
+  public Rerun failedItems() {
+    return run.get().failedItems();
   }
 }

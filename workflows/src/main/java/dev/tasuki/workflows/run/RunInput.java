@@ -56,7 +56,7 @@ public record RunInput(
   /** What the run remembers when this execution begins. */
   public RunMemory memory() {
     return carried
-        .map(Carried::memory)
+        .map(Carried::unpacked)
         .or(() -> altered.map(RunMemory::withAlteredParameters))
         .orElseGet(RunMemory::new);
   }

@@ -9,6 +9,7 @@ import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.OpenItems;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.interpreter.Interpreter;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
@@ -139,29 +140,14 @@ final class RunJournal {
         .skip(evidenceSeen)
         .forEach(it -> due.add(entries -> entries.evidence(it)));
     evidenceSeen = view.results().evidence().size();
-    view.open()
-        .approvals()
-        .forEach(
-            it ->
-                once(
-                    "question " + it.gate() + " " + it.revision(),
-                    entries -> entries.approvalRequest(it)));
-    view.open()
-        .forms()
-        .forEach(
-            it -> once("form " + it.path() + " " + it.revision(), entries -> entries.form(it)));
-    view.open()
-        .held()
-        .forEach(
-            it -> once("hold " + it.path() + " " + it.revision(), entries -> entries.hold(it)));
-    if (view.state().ended()) {
-      once("end", entries -> entries.end(run.orElseThrow().interpreter().view()));
-    }
-  }
-
-  private void once(String key, Function<RunEntries, JournalEntry> entry) {
-    if (seen.add(key)) {
-      due.add(entry);
+    // The view may be folded, and the journal needs every item.
+    Interpreter interpreter = run.orElseThrow().interpreter();
+    OpenItems open = interpreter.unseen(seen::add);
+    open.approvals().forEach(it -> due.add(entries -> entries.approvalRequest(it)));
+    open.forms().forEach(it -> due.add(entries -> entries.form(it)));
+    open.held().forEach(it -> due.add(entries -> entries.hold(it)));
+    if (view.state().ended() && seen.add("end")) {
+      due.add(entries -> entries.end(interpreter.view()));
     }
   }
 

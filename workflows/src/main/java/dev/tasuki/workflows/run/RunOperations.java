@@ -6,10 +6,12 @@ import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Rerun;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.TakeRecord;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.workflows.lock.LockWorkflow;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import io.temporal.workflow.QueryMethod;
@@ -17,6 +19,7 @@ import io.temporal.workflow.SignalMethod;
 import io.temporal.workflow.UpdateMethod;
 import io.temporal.workflow.UpdateValidatorMethod;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * What can be asked of a run. A refused update fails with a message {@code CODE: text}, the code
@@ -29,6 +32,8 @@ public interface RunOperations {
   String COMMAND = "command";
   String ANSWER = "answer";
   String VIEW = "view";
+  String FOLDED_VIEW = "foldedView";
+  String FAILED_ITEMS = "failedItems";
   String LEAVE = "leave";
 
   /** The reason that a run sends with {@link #LEAVE}. */
@@ -119,6 +124,13 @@ public interface RunOperations {
       description = "Ends the run and leaves everything as it is. Sent by the run that started it.")
   void leave(String reason);
 
+  /** The whole view, or the folded one if the whole is too large for Temporal. */
   @QueryMethod(name = VIEW, description = "The run as users see it.")
   RunView view();
+
+  @QueryMethod(name = FOLDED_VIEW, description = "The run with only some items of each long loop.")
+  Optional<RunView> foldedView(ItemSelection selection);
+
+  @QueryMethod(name = FAILED_ITEMS, description = "The loop items on which it can be run again.")
+  Rerun failedItems();
 }

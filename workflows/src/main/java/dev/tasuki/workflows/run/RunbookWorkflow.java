@@ -12,6 +12,7 @@ import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.handler.InWorkflow;
 import dev.tasuki.workflows.interpreter.Interpreter;
@@ -19,6 +20,7 @@ import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.views.RunExcerpt;
 import dev.tasuki.workflows.interpreter.views.RunMarkdown;
 import dev.tasuki.workflows.lock.LockWorkflow;
@@ -33,6 +35,7 @@ import io.temporal.workflow.DynamicWorkflow;
 import io.temporal.workflow.SignalExternalWorkflowException;
 import io.temporal.workflow.Workflow;
 import io.temporal.workflow.unsafe.WorkflowUnsafe;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
@@ -41,10 +44,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Every run: the workflow type is the runbook's id. A shell only; what happens next is decided by
@@ -55,6 +60,11 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   private final Deque<Event> inbox = new ArrayDeque<>();
   private final Deque<RunOrder> orders = new ArrayDeque<>();
   private final CallsAndTimers calls = new CallsAndTimers(inbox::add, this::failed);
+  private final CallSharing sharing = new CallSharing();
+
+  /** The ids of calls that have failed in a shared activity, and are sent again alone. */
+  private final SortedSet<String> alone = new TreeSet<>();
+
   private final LiveLines lines = new LiveLines();
   private final Continuations succession = new Continuations();
   private final WaitingMemo waiting = new WaitingMemo();
@@ -67,6 +77,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   private Optional<RunOutcome> outcome = Optional.empty();
   private Optional<RunExcerpt> shown = Optional.empty();
   private boolean announce;
+  private boolean large;
 
   /** A person has said something since the run was shown last. */
   private boolean heard;
@@ -140,7 +151,8 @@ public final class RunbookWorkflow implements DynamicWorkflow {
    *
    * @param views is given, for each run, how to look at it once the replay is over
    */
-  public static void registerForReplay(Worker worker, Consumer<Supplier<RunView>> views) {
+  public static void registerForReplay(
+      Worker worker, Consumer<Function<ItemSelection, RunView>> views) {
     Verifier none = new Verifier(new TreeMap<>());
     worker.registerWorkflowImplementationFactory(
         RunbookWorkflow.class,
@@ -153,7 +165,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
                   _ -> RunJournal.none(),
                   Locale.ENGLISH,
                   ZoneOffset.UTC);
-          views.accept(() -> run.started.noted(run.interpreter().viewWhenStopped()));
+          views.accept(items -> run.started.noted(run.interpreter().viewWhenStopped(items)));
           return run;
         },
         WorkflowImplementationOptions.getDefaultInstance());
@@ -200,6 +212,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     Interpreter interpreter = fine.interpreter();
     inbox.addFirst(beginning(fine));
     announce = fine.announcements().wanted();
+    large = LargeRuns.mayHaveManyItems(fine.input().runbook().definition());
     fine.announcements().begin();
     ShownState state = new ShownState(fine.input());
     while (outcome.isEmpty()) {
@@ -229,7 +242,12 @@ public final class RunbookWorkflow implements DynamicWorkflow {
 
   private void take(Interpreter interpreter, Event event) {
     succession.hear(event);
-    orders.addAll(interpreter.handle(event, now()));
+    Instant now = now();
+    // Preparing the request for thousands of steps takes longer than the deadlock detector allows.
+    orders.addAll(
+        large
+            ? WorkflowUnsafe.deadlockDetectorOff(() -> interpreter.handle(event, now))
+            : interpreter.handle(event, now));
   }
 
   /** Once the history is long and nothing is under way, the run goes on in a new execution. */
@@ -279,7 +297,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
 
   private void obey(RunOrder order) {
     switch (order) {
-      case RunOrder.Call call -> calls.call(call);
+      case RunOrder.Call call -> call(call);
       case RunOrder.StartTimer timer -> calls.start(timer);
       case RunOrder.CancelTimer timer -> calls.cancel(timer.id());
       case RunOrder.CancelCall call -> calls.cancel(call.id());
@@ -308,6 +326,20 @@ public final class RunbookWorkflow implements DynamicWorkflow {
                           ? interpreter().warnOfForgottenChanges()
                           : finish));
     }
+  }
+
+  private void call(RunOrder.Call call) {
+    boolean shares =
+        !alone.remove(call.id()) && interpreter().memory().follows(RuleChange.ITEMS_SHARE_CALLS);
+    Optional<CallSharing.Shared> shared = shares ? sharing.take(call, orders) : Optional.empty();
+    shared.ifPresentOrElse(it -> calls.call(it, this::sendAgain), () -> calls.call(call));
+  }
+
+  private void sendAgain(CallSharing.Outcome outcome) {
+    outcome.alone().forEach(it -> alone.add(it.id()));
+    Stream.concat(outcome.alone().stream(), outcome.putOff().stream())
+        .filter(it -> interpreter().awaits(it.id()))
+        .forEach(orders::add);
   }
 
   /** Tells a new child run if the alert was resolved before the child started. */

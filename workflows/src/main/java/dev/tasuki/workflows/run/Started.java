@@ -80,7 +80,7 @@ sealed interface Started {
           new Announcements(
               interpreter,
               reference,
-              () -> lines.over(interpreter.view()),
+              () -> lines.over(interpreter.announced()),
               input.announce(),
               start.occasion(),
               messages,

@@ -19,15 +19,15 @@ final class WorkflowTaskBudget {
   private long task;
   private int sent;
 
-  /** Before each call and child; may wait for the next task. */
-  void send() {
+  /** Before each call and child, which weighs as much as so many; may wait for the next task. */
+  void send(int weight) {
     if (task != Workflow.getInfo().getHistoryLength()) {
       begin();
-    } else if (sent == OF_A_TASK) {
+    } else if (sent + weight > OF_A_TASK) {
       var _ = Workflow.newTimer(Duration.ofMillis(1), FULL).get();
       begin();
     }
-    sent++;
+    sent += weight;
   }
 
   private void begin() {

@@ -125,7 +125,7 @@ final class BesideTest {
     World.of(each("each", "['n1', 'n2']", ITEM))
         .fails("cordon", RunbookError.TARGET_DENIED)
         .go()
-        .heldAt("each.0/cordon", "retry", "skip", "done", "undo", "abort")
+        .heldAt("each.0/cordon", "retry", "skip", "skip-item", "done", "undo", "abort")
         .hasRan("each.0/cordon")
         .retry("each.0/cordon")
         .hasRan("each.0/cordon", "each.0/cordon", "each.1/cordon")

@@ -44,7 +44,7 @@ final class CoverTest {
             .says("look", "ok", false)
             .go()
             .hasRan("each.0/drain")
-            .heldAt("each.1/drain", "retry", "skip", "done", "undo", "abort");
+            .heldAt("each.1/drain", "retry", "skip", "skip-item", "done", "undo", "abort");
     assertThat(world.view().open().held().getFirst().why())
         .contains("fleet", "the fleet is too small");
     world
@@ -65,7 +65,9 @@ final class CoverTest {
     assertThat(world.silent).hasSize(1);
     assertThat(world.made).hasSize(1);
     world.says("look", "ok", false).answers("look", Map.of("ok", true));
-    world.hasRan("each.0/drain").heldAt("each.1/drain", "retry", "skip", "done", "undo", "abort");
+    world
+        .hasRan("each.0/drain")
+        .heldAt("each.1/drain", "retry", "skip", "skip-item", "done", "undo", "abort");
   }
 
   @Test

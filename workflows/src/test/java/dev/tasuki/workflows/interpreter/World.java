@@ -26,6 +26,7 @@ import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -117,6 +118,13 @@ final class World extends Seen<World> {
         new TreeMap<>(),
         Optional.empty(),
         Optional.of(new Occasion("", false).fixing(origin)));
+  }
+
+  /** A run that is limited to the failed items of another. */
+  static World rerunning(World first, PinnedRunbook runbook) {
+    Occasion occasion = new Occasion("", false).limitedTo(first.machine.now().failedItems());
+    return new World(
+        runbook, Mode.EXECUTE, new TreeMap<>(), Optional.empty(), Optional.of(occasion));
   }
 
   static World of(Step... steps) {
@@ -414,6 +422,10 @@ final class World extends Seen<World> {
   @Override
   RunView view() {
     return machine.now().view();
+  }
+
+  Optional<RunView> folded(ItemSelection selection) {
+    return machine.now().folded(selection);
   }
 
   Optional<String> told(String clickId, Person person) {

@@ -13,9 +13,14 @@ import dev.tasuki.configuration.runner.SshRunner;
 import dev.tasuki.configuration.runner.SsmRunner;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Lists a runner's hosts: the listed ones in their order, then the running instances. */
@@ -45,20 +50,37 @@ public final class ListHostsHandler implements ReadingHandler<ListHosts.Input, L
         switch (runner.place()) {
           case SshRunner ssh ->
               Stream.concat(
-                  ssh.hosts().stream().map(SshRunner.Host::name),
-                  tagged(runner, ssh.ec2Tags(), attempt));
+                  ssh.hosts().stream().map(SshRunner.Host::name).filter(having(input, ssh.tags())),
+                  tagged(input, ssh.ec2Tags(), attempt));
           case SsmRunner ssm ->
-              Stream.concat(ssm.instances().stream(), tagged(runner, ssm.ec2Tags(), attempt));
+              Stream.concat(
+                  ssm.instances().stream().filter(having(input, ssm.tags())),
+                  tagged(input, ssm.ec2Tags(), attempt));
           case LocalRunner _ ->
               throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("runner.local.hosts"));
           case JobRunner _, PodRunner _ ->
               throw new RunbookException(
                   RunbookError.INPUT_INVALID, Text.of("hosts.in-cluster", runner.name()));
         };
-    return new ListHosts.Output(hosts.distinct().toList());
+    List<String> found = hosts.distinct().toList();
+    // A misspelt tag must not look like a rollout that has succeeded.
+    if (found.isEmpty() && !input.tags().isEmpty()) {
+      throw new RunbookException(
+          RunbookError.TARGET_NOT_FOUND,
+          Text.of("hosts.none-tagged", runner.name(), ShortText.of(input.tags().toString(), 200)));
+    }
+    return new ListHosts.Output(found);
   }
 
-  private Stream<String> tagged(Runner runner, Map<String, String> tags, Attempt attempt) {
-    return new TaggedInstances(aws, attempt, runner.name(), tags).running().stream();
+  private static Predicate<String> having(
+      ListHosts.Input input, Map<String, SortedMap<String, String>> tags) {
+    return host ->
+        tags.getOrDefault(host, Collections.emptySortedMap())
+            .entrySet()
+            .containsAll(input.tags().entrySet());
+  }
+
+  private Stream<String> tagged(ListHosts.Input input, Map<String, String> tags, Attempt attempt) {
+    return new TaggedInstances(aws, attempt, input.runner(), tags).running(input.tags()).stream();
   }
 }

@@ -41,8 +41,8 @@ public final class TaggedInstances {
     this.tags = new TreeMap<>(tags);
   }
 
-  /** The sorted ids of those that are running. */
-  public List<String> running() {
+  /** The sorted ids of those that are running and have these tags too. */
+  public List<String> running(Map<String, String> further) {
     if (tags.isEmpty()) {
       return List.of();
     }
@@ -50,6 +50,10 @@ public final class TaggedInstances {
     filters.add(filter("instance-state-name", "running"));
     tags.forEach((key, value) -> filters.add(filter("tag:" + key, value)));
     return describe(filters).stream()
+        .filter(
+            instance ->
+                further.entrySet().stream()
+                    .allMatch(tag -> has(instance, tag.getKey(), tag.getValue())))
         .map(instance -> instance.text("instanceId"))
         .sorted()
         .toList();
@@ -74,8 +78,7 @@ public final class TaggedInstances {
                     new RunbookException(RunbookError.TARGET_NOT_FOUND, Text.of("hosts.gone", id)));
     tags.forEach(
         (key, value) -> {
-          if (instance.items("tags").stream()
-              .noneMatch(tag -> tag.text("key").equals(key) && tag.text("value").equals(value))) {
+          if (!has(instance, key, value)) {
             throw new RunbookException(
                 RunbookError.NOT_LISTED, Text.of("hosts.lacks-tag", id, key + "=" + value, runner));
           }
@@ -83,6 +86,11 @@ public final class TaggedInstances {
     String ipv4 = instance.text("privateIpAddress");
     return new Instance(
         id, ipv4.isEmpty() ? instance.text("ipv6Address") : ipv4, instance.text("privateDnsName"));
+  }
+
+  private static boolean has(AwsAnswer instance, String key, String value) {
+    return instance.items("tags").stream()
+        .anyMatch(tag -> tag.text("key").equals(key) && tag.text("value").equals(value));
   }
 
   private List<AwsAnswer> describe(List<Map<String, Object>> filters) {

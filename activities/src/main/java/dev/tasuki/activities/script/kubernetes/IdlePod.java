@@ -1,5 +1,6 @@
 package dev.tasuki.activities.script.kubernetes;
 
+import com.google.common.collect.Maps;
 import dev.tasuki.activities.kubernetes.container.Containers;
 import dev.tasuki.activities.kubernetes.container.Jobs;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;
@@ -40,6 +41,17 @@ final class IdlePod {
   private static final String STATE_VOLUME = "tasuki-script";
   private static final String TEMPORARY = "/tmp";
   private static final String APP_ARMOR = "container.apparmor.security.beta.kubernetes.io/";
+
+  /** These decide whether and how a pod joins a service mesh. */
+  private static final Set<String> MESH_LABELS =
+      Set.of(
+          "sidecar.istio.io/inject",
+          "istio.io/rev",
+          "istio.io/dataplane-mode",
+          "istio.io/use-waypoint",
+          "kuma.io/sidecar-injection",
+          "kuma.io/mesh");
+
   private static final long CPU_MILLIS = 100;
   private static final long MEMORY_MIB = 256;
 
@@ -68,6 +80,14 @@ final class IdlePod {
         Containers.podOfJob(identity.serviceAccount().isPresent()).withContainers(main).build();
     identity.serviceAccount().ifPresent(pod::setServiceAccountName);
     source.runAsUser().ifPresent(user -> runAs(pod, user));
+    // Kubernetes leaves the files of a read-only claim as they are.
+    source
+        .fsGroup()
+        .ifPresent(
+            group -> {
+              pod.getSecurityContext().setFsGroup(group);
+              pod.getSecurityContext().setFsGroupChangePolicy("OnRootMismatch");
+            });
     List<RunnerVolume> volumes = new ArrayList<>(source.volumesFor(identity));
     if (volumes.stream().noneMatch(volume -> volume.path().equals(TEMPORARY))) {
       volumes.add(new RunnerVolume(TEMPORARY, RunnerVolume.Type.EMPTY_DIR, "", false));
@@ -110,7 +130,10 @@ final class IdlePod {
             key ->
                 key.startsWith(APP_ARMOR)
                     && kept.stream().noneMatch(one -> key.equals(APP_ARMOR + one.getName())));
-    return idling(runner, pod, annotations);
+    PodTemplateSpec idle = idling(runner, pod, annotations);
+    Maps.filterKeys(template.getMetadata().getLabels(), MESH_LABELS::contains)
+        .forEach(idle.getMetadata().getLabels()::putIfAbsent);
+    return idle;
   }
 
   static void runAs(PodSpec pod, long user) {

@@ -30,7 +30,7 @@ final class MachinePlace implements ScriptPlace {
   private final LocalRunner runner;
   private final Target target;
   private final Runnable accountCheck;
-  private final ScriptPlace shell;
+  private final ShellPlace shell;
 
   MachinePlace(LocalRunner runner, Target target, Runnable accountCheck) {
     this.runner = runner;
@@ -53,6 +53,11 @@ final class MachinePlace implements ScriptPlace {
         "localhost",
         System.getProperty("user.name", ""),
         Map.of("directory", runner.directory().toString()));
+  }
+
+  @Override
+  public Optional<Text> missingTool(String interpreter) {
+    return shell.askForTools(interpreter);
   }
 
   @Override
@@ -93,7 +98,7 @@ final class MachinePlace implements ScriptPlace {
     }
   }
 
-  private ScriptPlace shellWith(Map<String, String> variables) {
+  private ShellPlace shellWith(Map<String, String> variables) {
     return new ShellPlace(
         new MachineShell(runner.directory(), variables),
         this::describe,

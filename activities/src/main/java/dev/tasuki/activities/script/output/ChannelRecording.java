@@ -6,6 +6,7 @@ import dev.tasuki.activities.script.secret.SecretMask;
 import dev.tasuki.runs.output.OutputLine;
 import dev.tasuki.values.altered.Alteration;
 import dev.tasuki.values.altered.Alterations;
+import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,6 +18,10 @@ final class ChannelRecording {
 
   ChannelRecording(int resultBytes) {
     this.result = new HeadAndTail(resultBytes / 2, resultBytes / 2);
+  }
+
+  void decodeAs(Charset encoding) {
+    lines.decodeAs(encoding);
   }
 
   void accept(long skipped, byte[] bytes) {

@@ -6,6 +6,7 @@ import dev.tasuki.activities.script.secret.SecretMask;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.runs.output.OutputLine;
 import dev.tasuki.values.altered.Alteration;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,6 +28,7 @@ final class MaskedLines {
   private static final Pattern WITHIN_LINE = Pattern.compile("[^\\n]+");
 
   private HeadAndTail pending = new HeadAndTail(HEAD_BYTES, TAIL_BYTES);
+  private Charset encoding = UTF_8;
   private long offset;
   private boolean afterCut;
   private String context = "";
@@ -39,6 +41,11 @@ final class MaskedLines {
    * @param terminated whether a line break followed it
    */
   record Line(long start, long end, String text, boolean terminated) {}
+
+  /** The bytes of a line break must not be part of any other character in it. */
+  void decodeAs(Charset other) {
+    encoding = other;
+  }
 
   void accept(long skipped, byte[] bytes) {
     pending.skip(skipped);
@@ -98,8 +105,8 @@ final class MaskedLines {
   }
 
   private Line line(byte[] bytes, int start, int end, boolean terminated) {
-    String text = OutputLine.printable(new String(bytes, start, end - start, UTF_8));
-    byte[] kept = (terminated ? text + "\n" : text).getBytes(UTF_8);
+    String text = OutputLine.printable(new String(bytes, start, end - start, encoding));
+    byte[] kept = (terminated ? text + "\n" : text).getBytes(encoding);
     reEncoded |= !Arrays.equals(kept, 0, kept.length, bytes, start, end);
     return new Line(offset + start, offset + end, text, terminated);
   }

@@ -7,6 +7,7 @@ import dev.tasuki.runs.output.ScriptLog;
 import dev.tasuki.runs.output.ScriptLog.Withheld;
 import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.altered.Alterations;
+import java.nio.charset.Charset;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -40,6 +41,13 @@ public final class OutputRecording implements AutoCloseable {
     this.declared = declared;
     this.seal = seal;
     this.handOn = handOn;
+  }
+
+  /** Reads the script's output in this encoding instead of UTF-8. Call it before any output. */
+  public OutputRecording decoding(Charset encoding) {
+    stdout.decodeAs(encoding);
+    stderr.decodeAs(encoding);
+    return this;
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.tasuki.activities.script.run;
 
+import com.google.common.collect.Comparators;
 import dev.tasuki.activities.dispatch.CleaningHandler;
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.Reservation;
@@ -20,6 +21,7 @@ import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,6 +33,9 @@ import java.util.TreeMap;
 public final class ScriptHandler<I extends Record & ScriptInput>
     implements DetachedHandler<I, ScriptResult>, CleaningHandler<I> {
   private static final Duration WATCH = Duration.ofMinutes(1);
+
+  /** Scripts that have ended wait this long for the others of a shared activity. */
+  private static final Duration SHARED_WATCH = Duration.ofSeconds(2);
 
   private final ActionContract<I, ScriptResult> contract;
   private final ScriptServices services;
@@ -62,13 +67,17 @@ public final class ScriptHandler<I extends Record & ScriptInput>
           RunScript.DETAILS,
           String.join(
               "; ",
-              place.details().entrySet().stream()
+              session.details(place).entrySet().stream()
                   .map(it -> it.getKey() + ": " + it.getValue())
                   .toList()));
-      return Look.of(
-          facts,
-          List.of(Text.of("execution.effect", place.place(), place.identity())),
-          Fidelity.NONE);
+      List<Text> effects =
+          new ArrayList<>(List.of(Text.of("execution.effect", place.place(), place.identity())));
+      // It is no failure yet, since an earlier step may install the tool.
+      session
+          .place
+          .missingTool(input.code().command().getFirst())
+          .ifPresent(why -> effects.add(Text.of("execution.would-fail", why)));
+      return Look.of(facts, effects, Fidelity.NONE);
     }
   }
 
@@ -118,6 +127,10 @@ public final class ScriptHandler<I extends Record & ScriptInput>
         return watch.report(stop(session, handle, watch), Duration.ZERO);
       }
       Duration time = execution.timeLeft().compareTo(WATCH) < 0 ? execution.timeLeft() : WATCH;
+      if (attempt.sharesActivity()) {
+        ScriptState state = watch.await(Comparators.min(time, SHARED_WATCH));
+        return watch.report(state, pauses.next(handle.reservation().name()));
+      }
       return slots.watchOrPoll(
           () -> watch.report(watch.awaitWhileConnected(time), Duration.ZERO),
           () -> watch.report(watch.await(Duration.ZERO), pauses.next(handle.reservation().name())));

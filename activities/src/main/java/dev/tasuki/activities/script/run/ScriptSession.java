@@ -1,5 +1,6 @@
 package dev.tasuki.activities.script.run;
 
+import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.Reservation;
 import dev.tasuki.activities.script.ScriptLaunch;
 import dev.tasuki.activities.script.ScriptPlace;
@@ -18,8 +19,13 @@ import dev.tasuki.configuration.runner.SsmRunner;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** The script of one step at its place, for the length of one activity. */
 final class ScriptSession implements AutoCloseable {
@@ -51,14 +57,36 @@ final class ScriptSession implements AutoCloseable {
                     RunbookError.INPUT_INVALID, Text.of("execution.masked-value", name));
               }
             });
+    checkEncodable(Map.of("script", input.script()));
+    checkEncodable(input.env());
     services.secrets().check(input.secrets(), grant.runner(), attempt);
     services.recorder().check(input.declaredOutputs());
+  }
+
+  /** The host would get a question mark in place of the character, which nobody has approved. */
+  private void checkEncodable(Map<String, String> texts) {
+    Charset encoding = grant.runner().place().charset();
+    texts.forEach(
+        (name, text) -> {
+          if (!encoding.equals(StandardCharsets.UTF_8) && !encoding.newEncoder().canEncode(text)) {
+            throw new RunbookException(
+                RunbookError.INPUT_INVALID,
+                Text.of("execution.unencodable", name, encoding.name()));
+          }
+        });
   }
 
   ScriptHandle reserve(String name, Duration timeLimit) {
     checkApproved();
     String where = place.describe().place();
     return new ScriptHandle(place.reserve(name, timeLimit.plus(GRACE)), where, settings());
+  }
+
+  /** What an approval is bound to besides the place and the identity. */
+  Map<String, String> details(PlaceDescription description) {
+    Map<String, String> details = new LinkedHashMap<>(description.details());
+    grant.runner().place().encoding().ifPresent(name -> details.put("encoding", name));
+    return details;
   }
 
   void checkApproved() {
@@ -72,6 +100,7 @@ final class ScriptSession implements AutoCloseable {
           RunbookError.TARGET_CONFLICT, Text.of("execution.runner-reloaded", input.runner()));
     }
     StepSecrets secrets = secrets();
+    Stream.of(Map.of("script", text), input.env(), secrets.values()).forEach(this::checkEncodable);
     ScriptLaunch launch =
         new ScriptLaunch(interpreter, text, input.env(), secrets.values(), timeLimit.plus(GRACE));
     // The recording notes which secrets the script begins with, since it may rotate them.
@@ -128,7 +157,8 @@ final class ScriptSession implements AutoCloseable {
     return services
         .recorder()
         .open(
-            attempt, handle.reservation().name(), handle.place(), secrets, input.declaredOutputs());
+            attempt, handle.reservation().name(), handle.place(), secrets, input.declaredOutputs())
+        .decoding(grant.runner().place().charset());
   }
 
   @Override

@@ -39,6 +39,10 @@ final class ScriptSlots {
 
   /** Runs work that may wait long for its place, such as for a pod to be scheduled. */
   <T> T prepare(Attempt attempt, Supplier<T> work) {
+    if (attempt.sharesActivity()) {
+      // All its calls together take one of the worker's activities.
+      return work.get();
+    }
     for (int turn = 0; !preparers.tryAcquire(); turn++) {
       if (turn == MOST_TURNS) {
         throw new RunbookException(

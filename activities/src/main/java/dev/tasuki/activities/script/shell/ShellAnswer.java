@@ -8,6 +8,7 @@ import dev.tasuki.activities.script.ScriptState;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
@@ -64,9 +65,9 @@ final class ShellAnswer {
     return values(key).stream().findFirst();
   }
 
-  ScriptObservation observation() {
+  ScriptObservation observation(Charset encoding) {
     try {
-      ScriptState state = state();
+      ScriptState state = state(encoding);
       return new ScriptObservation(state, stream("stdout", state), stream("stderr", state));
     } catch (IllegalArgumentException e) {
       // The cause would quote output that is not masked yet.
@@ -78,11 +79,11 @@ final class ShellAnswer {
     return new RunbookException(RunbookError.TARGET_TRANSIENT, Text.of("shell.garbled"));
   }
 
-  private ScriptState state() {
+  private ScriptState state(Charset encoding) {
     return switch (value("state").orElse("")) {
       case "revoked" -> new ScriptState.NeverBegan();
       case "running" -> new ScriptState.Running();
-      case "ended" -> ended();
+      case "ended" -> ended(encoding);
       case "stopped" -> new ScriptState.Stopped();
       case "rebooted" -> new ScriptState.Lost(Text.of("shell.lost.rebooted"));
       case "killed" -> new ScriptState.Lost(Text.of("shell.lost.killed"));
@@ -91,13 +92,13 @@ final class ShellAnswer {
     };
   }
 
-  private ScriptState ended() {
+  private ScriptState ended(Charset encoding) {
     byte[] outputs =
         chunks("outputs").stream().findFirst().map(OutputChunk::bytes).orElse(new byte[0]);
     int kept = Math.min(outputs.length, ShellLimits.OUTPUTS_BYTES);
     return new ScriptState.Ended(
         Integer.parseInt(value("code").orElse("")),
-        new String(outputs, 0, kept, UTF_8),
+        new String(outputs, 0, kept, encoding),
         kept < outputs.length);
   }
 

@@ -1,5 +1,7 @@
 package dev.tasuki.activities.script.shell;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.Reservation;
 import dev.tasuki.activities.script.ScriptLaunch;
@@ -11,6 +13,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +33,7 @@ public final class ShellPlace implements ScriptPlace {
   private final Optional<String> stateDirectory;
   private final ShellLimits limits;
   private final ShellRequests requests;
+  private final Charset encoding;
 
   public ShellPlace(
       RemoteShell shell, Supplier<PlaceDescription> description, Optional<String> stateDirectory) {
@@ -41,16 +45,32 @@ public final class ShellPlace implements ScriptPlace {
       Supplier<PlaceDescription> description,
       Optional<String> stateDirectory,
       ShellLimits limits) {
+    this(shell, description, stateDirectory, limits, UTF_8);
+  }
+
+  public ShellPlace(
+      RemoteShell shell,
+      Supplier<PlaceDescription> description,
+      Optional<String> stateDirectory,
+      ShellLimits limits,
+      Charset encoding) {
+    this.encoding = encoding;
     this.shell = shell;
     this.description = description;
     this.stateDirectory = stateDirectory;
     this.limits = limits;
-    this.requests = new ShellRequests(stateDirectory, limits);
+    this.requests = new ShellRequests(stateDirectory, limits, encoding);
   }
 
   @Override
   public PlaceDescription describe() {
     return description.get();
+  }
+
+  /** Asks the shell which tool it lacks for a script, if any. It creates nothing. */
+  public Optional<Text> askForTools(String interpreter) {
+    ShellResult result = shell.run(requests.check(interpreter), REQUEST_TIME, () -> {});
+    return ShellAnswer.of(result).flatMap(answer -> answer.value("refused")).map(this::refusal);
   }
 
   @Override
@@ -78,7 +98,7 @@ public final class ShellPlace implements ScriptPlace {
       Reservation reservation, long stdoutOffset, long stderrOffset, Duration wait) {
     try {
       return ask(requests.observe(reservation, stdoutOffset, stderrOffset, wait), wait)
-          .observation();
+          .observation(encoding);
     } catch (RunbookException e) {
       rethrowUnlessGone(e);
       return new ScriptObservation(new ScriptState.Lost(e.text()));
@@ -145,18 +165,18 @@ public final class ShellPlace implements ScriptPlace {
 
   private void checkAccepted(ShellAnswer answer) {
     Optional<String> refusal = answer.value("refused");
-    if (refusal.isEmpty()) {
-      return;
+    if (refusal.isPresent()) {
+      throw new RunbookException(RunbookError.TARGET_INVALID, refusal(refusal.get()));
     }
-    List<String> words = List.of(refusal.get().split(" ", 2));
-    throw new RunbookException(
-        RunbookError.TARGET_INVALID,
-        switch (words.getFirst()) {
-          case "tool" -> Text.of("shell.tool-missing", detail(words.getLast()));
-          case "interpreter" -> Text.of("shell.interpreter-missing", detail(words.getLast()));
-          default ->
-              Text.of("shell.no-directory", stateDirectory.orElse("/var/tmp, /tmp, /dev/shm"));
-        });
+  }
+
+  private Text refusal(String reason) {
+    List<String> words = List.of(reason.split(" ", 2));
+    return switch (words.getFirst()) {
+      case "tool" -> Text.of("shell.tool-missing", detail(words.getLast()));
+      case "interpreter" -> Text.of("shell.interpreter-missing", detail(words.getLast()));
+      default -> Text.of("shell.no-directory", stateDirectory.orElse("/var/tmp, /tmp, /dev/shm"));
+    };
   }
 
   private static List<Reservation> reservations(ShellAnswer answer) {

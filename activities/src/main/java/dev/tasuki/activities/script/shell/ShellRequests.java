@@ -9,6 +9,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -34,14 +35,20 @@ final class ShellRequests {
 
   private final Optional<String> stateDirectory;
   private final ShellLimits limits;
+  private final Charset encoding;
 
-  ShellRequests(Optional<String> stateDirectory, ShellLimits limits) {
+  ShellRequests(Optional<String> stateDirectory, ShellLimits limits, Charset encoding) {
+    this.encoding = encoding;
     this.stateDirectory = stateDirectory;
     this.limits = limits;
   }
 
   byte[] reserve(String name) {
     return request("reserve", new ShellProgram().set("_prefix", checked(NAME, name) + "."));
+  }
+
+  byte[] check(String interpreter) {
+    return request("check", new ShellProgram().set("_interpreter", interpreter));
   }
 
   byte[] list(String prefix) {
@@ -112,7 +119,7 @@ final class ShellRequests {
         .set("_configured", stateDirectory.orElse(""))
         .add(ShellAnswer.framing(function))
         .text()
-        .getBytes(UTF_8);
+        .getBytes(encoding);
   }
 
   private static String checked(Pattern pattern, String name) {

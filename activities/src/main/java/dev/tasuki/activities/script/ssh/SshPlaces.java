@@ -5,6 +5,7 @@ import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.ScriptPlace;
 import dev.tasuki.activities.script.host.TaggedInstances;
+import dev.tasuki.activities.script.shell.ShellLimits;
 import dev.tasuki.activities.script.shell.ShellPlace;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.configuration.runner.RunnerGrant;
@@ -30,7 +31,9 @@ public final class SshPlaces {
     return new ShellPlace(
         shells.open(runner, grant.identity(), host),
         () -> describe(runner, grant.identity(), host.get()),
-        runner.stateDirectory());
+        runner.stateDirectory(),
+        ShellLimits.DEFAULT,
+        runner.charset());
   }
 
   private SshEndpoint find(SshRunner runner, RunnerGrant grant, Attempt attempt) {

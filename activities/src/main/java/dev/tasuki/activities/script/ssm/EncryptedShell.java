@@ -13,6 +13,8 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 import java.util.zip.GZIPInputStream;
@@ -55,7 +57,7 @@ final class EncryptedShell implements RemoteShell {
             ? envelope(id)
                 .set("_encrypted", encrypt(id, program, timeout))
                 .add("decrypt_request && exchange")
-            : envelope(id).set("_request", new String(program, UTF_8)).add("exchange");
+            : withRequest(envelope(id), program).add("exchange");
     String command = commands.send(request.text(), timeout, beforeSending);
     try {
       return answer(id, commands.output(command, timeout), timeout);
@@ -65,6 +67,16 @@ final class EncryptedShell implements RemoteShell {
           ? e
           : new RunbookException(RunbookError.OUTCOME_UNKNOWN, CauseText.message(e), e);
     }
+  }
+
+  /** A command is text, so a program in another encoding travels as Base64. */
+  private static ShellProgram withRequest(ShellProgram envelope, byte[] program) {
+    String text = new String(program, UTF_8);
+    return Arrays.equals(text.getBytes(UTF_8), program)
+        ? envelope.set("_request", text)
+        : envelope
+            .set("_bytes", Base64.getEncoder().encodeToString(program))
+            .add("_request=$(printf %s \"$_bytes\" | base64 -d)");
   }
 
   private String encrypt(String id, byte[] program, Duration timeout) {

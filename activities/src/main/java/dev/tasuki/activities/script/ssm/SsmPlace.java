@@ -101,7 +101,7 @@ public final class SsmPlace implements ScriptPlace {
           return new EncryptedShell(commands, identity.principal(), use)
               .run(program, timeout, beforeSending);
         };
-    return new ShellPlace(shell, this::describe, runner.stateDirectory(), LIMITS);
+    return new ShellPlace(shell, this::describe, runner.stateDirectory(), LIMITS, runner.charset());
   }
 
   private void checkMayRun() {

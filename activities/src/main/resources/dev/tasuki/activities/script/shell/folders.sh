@@ -94,11 +94,21 @@ create_in() {
   fi
 }
 
-reserve() {
-  for _tool in base64 cat dd grep head id mkdir mkfifo mktemp mv rm setsid sleep stat sync tail tr; do
+check_tools() {
+  for _tool in base64 cat dd grep head id mkdir mkfifo mktemp mv rm sleep stat sync tail tr; do
     command -v "$_tool" >/dev/null || refuse tool "$_tool"
   done
+  command -v setsid >/dev/null || command -v bash >/dev/null || refuse tool 'setsid or bash'
   [ -r "/proc/$$/stat" ] || refuse tool /proc
+}
+
+check() {
+  check_tools
+  command -v "$_interpreter" >/dev/null || refuse interpreter "$_interpreter"
+}
+
+reserve() {
+  check_tools
   umask 077
   list
   [ -n "$_listed" ] || try_bases create_in || refuse directory
@@ -112,9 +122,16 @@ start() {
     if revoke; then refuse interpreter "$_interpreter"; fi
     return 0
   fi
-  # "&" would make the script ignore SIGINT and SIGQUIT. Instead, the second setsid
-  # forks, since the first has made it a group leader.
-  set -- setsid setsid sh -s -- "$_dir" "tasuki-supervisor:$_folder"
+  set -- -s -- "$_dir" "tasuki-supervisor:$_folder"
+  if command -v setsid >/dev/null; then
+    # "&" would make the script ignore SIGINT and SIGQUIT. Instead, the second setsid
+    # forks, since the first has made it a group leader.
+    set -- setsid setsid sh "$@"
+  else
+    # With job control, "&" begins a process group. Only bash has it without a terminal.
+    # shellcheck disable=SC2016 # The inner shell expands it.
+    set -- bash --posix -c 'set -m; BASH_ENV= bash "$@" &' bash "$@"
+  fi
   if env --default-signal >/dev/null 2>&1; then set -- env --default-signal "$@"; fi
   # The supervisor closes its output once the claim is decided.
   _failure=$(printf %s "$_supervision" | "$@" 2>/dev/null)

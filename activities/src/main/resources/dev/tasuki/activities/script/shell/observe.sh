@@ -18,10 +18,10 @@ find_supervisor() {
   # A script can outlive its files, such as one that empties /var/tmp.
   _loss=wiped
   for _entry in /proc/[0-9]*; do
-    if inspect "${_entry#/proc/}" && [ "$_session" = "${_entry#/proc/}" ] &&
+    if inspect "${_entry#/proc/}" && [ "$_group" = "${_entry#/proc/}" ] &&
       mentions "$_entry/cmdline" "tasuki-supervisor:$_folder" &&
       [ "$(stat -c %u "$_entry")" = "$_uid" ]; then
-      _supervisor=$_session-$_born
+      _supervisor=$_group-$_born
     fi
   done
 }

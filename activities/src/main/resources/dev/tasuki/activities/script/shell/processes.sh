@@ -61,7 +61,7 @@ read_marker() {
 }
 
 # Sets _leader, the script's first process. Without its marker, that is the child
-# of the supervisor that has a session of its own.
+# of the supervisor that leads a group of its own.
 find_leader() {
   [ -z "$_leader" ] || return 0
   if read_marker leader; then
@@ -69,16 +69,34 @@ find_leader() {
   elif is_alive "$_supervisor"; then
     for _entry in /proc/[0-9]*; do
       if inspect "${_entry#/proc/}" && [ "$_parent" = "${_supervisor%-*}" ] &&
-        [ "$_session" = "${_entry#/proc/}" ]; then
-        _leader=$_session-$_born
+        [ "$_group" = "${_entry#/proc/}" ]; then
+        _leader=$_group-$_born
       fi
     done
   fi
   [ -n "$_leader" ]
 }
 
-# Sets _groups to the process groups in the script's session, and fails if there
-# are none. Sets _ours once it is certain that the session's id was not reused.
+# Whether the process that was just inspected is the script's. Without setsid, the
+# script shares a session, in which its other groups are known by their ancestors
+# or their environment. They are remembered, since a signal may end the ancestors.
+is_member() {
+  if [ "$_session" = "${_leader%-*}" ] || [ "$_group" = "${_leader%-*}" ]; then return 0; fi
+  [ -e "$_dir/session.$_session" ] || return 1
+  case $_known in *" $_group "*) return 0 ;; esac
+  (descends) || mentions "$_entry/environ" "/$_folder/outputs" || return 1
+  _known="$_known$_group "
+}
+
+descends() {
+  while inspect "$_parent"; do
+    [ "$_group" != "${_leader%-*}" ] || return 0
+  done
+  return 1
+}
+
+# Sets _groups to the process groups of the script, and fails if there are none.
+# Sets _ours once it is certain that the id of its first process was not reused.
 find_groups() {
   _groups=' '
   find_leader || return 1
@@ -88,7 +106,7 @@ find_groups() {
   fi
   for _entry in /proc/[0-9]*; do
     inspect "${_entry#/proc/}" || continue
-    [ "$_session" = "${_leader%-*}" ] || continue
+    is_member || continue
     case $_groups in *" $_group "*) ;; *) _groups="$_groups$_group " ;; esac
     if [ -z "$_ours" ] && mentions "$_entry/environ" "/$_folder/outputs"; then
       _ours=yes
@@ -119,4 +137,4 @@ terminate() {
   fi
 }
 
-_supervisor='' _leader='' _ours='' _nap=0.02
+_supervisor='' _leader='' _ours='' _known=' ' _nap=0.02

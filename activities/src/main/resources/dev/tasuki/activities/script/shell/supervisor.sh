@@ -77,6 +77,22 @@ claim() {
   fi
 }
 
+# Runs the script in a session of its own or, without setsid, in a process group.
+# printf is built in, so the variables pass through no file and no command line.
+launch() {
+  if command -v setsid >/dev/null; then
+    printf %s "$_launch" |
+      setsid sh -s -- "$_dir" "$_umask" 3>"$_dir/stdout-pipe" 4>"$_dir/stderr-pipe"
+    return
+  fi
+  # This shell is bash. In a pipeline, printf would lead the group.
+  set -m
+  eval 'sh -s -- "$_dir" "$_umask" < <(printf %s "$_launch") 3>"$_dir/stdout-pipe" 4>"$_dir/stderr-pipe" &'
+  # With job control, wait would also return when the script is only stopped.
+  set +m
+  wait $!
+}
+
 supervise() {
   _dir=$1 _umask=$(umask)
   umask 077
@@ -89,9 +105,7 @@ supervise() {
   record stderr <"$_dir/stderr-pipe" &
   _err=$!
 
-  # printf is built in, so the variables pass through no file and no command line.
-  printf %s "$_launch" |
-    setsid sh -s -- "$_dir" "$_umask" 3>"$_dir/stdout-pipe" 4>"$_dir/stderr-pipe"
+  launch
   _code=$?
 
   sync "$_dir/outputs" "$_dir"/std???.*

@@ -3,6 +3,7 @@ package dev.tasuki.activities.script.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.runner.JobRunner;
+import dev.tasuki.configuration.runner.RunnerIdentity;
 import dev.tasuki.configuration.runner.RunnerWorkload;
 import dev.tasuki.values.json.Json;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -11,13 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class IdlePodTest {
   private static final String TEMPLATE =
       """
     metadata:
-      labels: { app: db }
+      labels: { app: db, sidecar.istio.io/inject: "true" }
       annotations:
         vault.hashicorp.com/role: db
         container.apparmor.security.beta.kubernetes.io/consumer: runtime/default
@@ -64,7 +66,9 @@ class IdlePodTest {
 
   @Test
   void aCopyIsNoReplica() {
-    assertThat(copy.getMetadata().getLabels()).doesNotContainKey("app").containsKey("role");
+    assertThat(copy.getMetadata().getLabels())
+        .doesNotContainKey("app")
+        .containsKeys("role", "sidecar.istio.io/inject");
     assertThat(copy.getSpec().getRestartPolicy()).isEqualTo("Never");
     assertThat(Json.write(copy))
         .doesNotContain("subdomain", "podAntiAffinity", "hostPort", "of-replica", "livenessProbe")
@@ -94,5 +98,33 @@ class IdlePodTest {
                     "annotations:", "annotations:\n    kubectl.kubernetes.io/restartedAt: now")))
         .isEqualTo(copy);
     assertThat(copy(TEMPLATE.replace("production", "staging"))).isNotEqualTo(copy);
+  }
+
+  @Test
+  void theVolumesOfAnImageGetAGroupOnlyIfTheRunnerNamesOne() {
+    assertThat(
+            Stream.of(Optional.of(2000L), Optional.<Long>empty())
+                .map(
+                    group -> {
+                      var source =
+                          new JobRunner.FromImage("tools", List.of(), Optional.empty(), group);
+                      JobRunner runner =
+                          new JobRunner(
+                              "ops", source, Optional.empty(), Optional.empty(), new TreeMap<>());
+                      return IdlePod.of(
+                              runner,
+                              source,
+                              new RunnerIdentity(
+                                  "admin",
+                                  false,
+                                  List.of(),
+                                  Optional.empty(),
+                                  Optional.empty(),
+                                  Optional.empty()))
+                          .getSpec()
+                          .getSecurityContext()
+                          .getFsGroup();
+                    }))
+        .containsExactly(2000L, null);
   }
 }

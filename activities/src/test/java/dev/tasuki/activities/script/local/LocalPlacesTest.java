@@ -95,4 +95,14 @@ final class LocalPlacesTest {
     }
     assertThat(folder.resolve("seen")).hasContent("right");
   }
+
+  @Test
+  void aMissingInterpreterIsKnownBeforeAnythingIsCreated() throws IOException {
+    try (ScriptPlace place = place(Optional.empty())) {
+      assertThat(place.missingTool("sh")).isEmpty();
+      assertThat(place.missingTool("no-such-python").orElseThrow().english())
+          .contains("no-such-python");
+    }
+    assertThat(folder.resolve("scripts")).doesNotExist();
+  }
 }

@@ -280,4 +280,14 @@ final class OutputRecordingTest {
   private List<String> shown() throws IOException {
     return log().markedAfter(0).stream().map(OutputLine::text).toList();
   }
+
+  @Test
+  void outputInTheRunnersEncodingIsReadableAndMasked() {
+    Charset shiftJis = Charset.forName("Shift_JIS");
+    OutputRecording out = open(ScriptRecorder.NONE, SECRET, Map.of()).decoding(shiftJis);
+
+    out.accept(STDOUT, 0, ("表示 " + SECRET + "\n").getBytes(shiftJis));
+
+    assertThat(out.finish(NO_OUTPUTS).stdout()).isEqualTo("表示 ***\n");
+  }
 }

@@ -2,6 +2,7 @@ package dev.tasuki.configuration.policy;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One rule of the policy.
@@ -12,6 +13,7 @@ import java.util.List;
  * @param number of approvals, each by another person of any of these groups
  * @param each one approval of each of the groups is needed instead
  * @param severities of the run's incident; empty for any, and for runs outside incidents
+ * @param rolloutLimit how long an approval lasts at most while its run keeps working
  */
 public record GateRule(
     List<String> risks,
@@ -21,7 +23,8 @@ public record GateRule(
     Duration expires,
     Duration validFor,
     boolean each,
-    List<String> severities) {
+    List<String> severities,
+    Optional<Duration> rolloutLimit) {
 
   public GateRule {
     risks = List.copyOf(risks);
@@ -39,6 +42,15 @@ public record GateRule(
       Duration expires,
       Duration validFor,
       boolean each) {
-    this(risks, environments, approvers, number, expires, validFor, each, List.of());
+    this(
+        risks,
+        environments,
+        approvers,
+        number,
+        expires,
+        validFor,
+        each,
+        List.of(),
+        Optional.empty());
   }
 }

@@ -172,6 +172,7 @@ public final class PolicyReader {
         each,
         in.values(
             "severities",
-            ValueForms.oneOf(SEVERITIES, Text.of("noun.severity"), Text.of("known.severities"))));
+            ValueForms.oneOf(SEVERITIES, Text.of("noun.severity"), Text.of("known.severities"))),
+        in.yaml().duration("rollout-limit"));
   }
 }

@@ -39,7 +39,8 @@ final class ClusterRunnerReader {
             : new JobRunner.FromImage(
                 in.value("image", PodWorkReader.PINNED).orElse(""),
                 volumes(in),
-                in.yaml().whole("run-as-user", 1, Integer.MAX_VALUE)),
+                in.yaml().whole("run-as-user", 1, Integer.MAX_VALUE),
+                in.yaml().whole("fs-group", 1, Integer.MAX_VALUE)),
         in.yaml().whole("cpu-millis", 10, 256_000),
         in.yaml().whole("memory-mib", 16, 1_048_576),
         in.entries("labels", entry -> label(entry, in)));

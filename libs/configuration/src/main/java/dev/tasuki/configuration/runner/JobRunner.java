@@ -10,7 +10,7 @@ import java.util.SortedMap;
  *
  * @param cpuMillis if absent, that of the template, or a default
  * @param memoryMib likewise
- * @param labels of the pod, which gets none of a template's
+ * @param labels of the pod, which gets only those of a template's that a mesh reads
  */
 public record JobRunner(
     String namespace,
@@ -27,10 +27,16 @@ public record JobRunner(
   public sealed interface Source {}
 
   /** An image that is pinned by its digest. The identity gives the service account. */
-  public record FromImage(String image, List<RunnerVolume> volumes, Optional<Long> runAsUser)
+  public record FromImage(
+      String image, List<RunnerVolume> volumes, Optional<Long> runAsUser, Optional<Long> fsGroup)
       implements Source {
     public FromImage {
       volumes = List.copyOf(volumes);
+    }
+
+    /** One that leaves the owners of its volumes alone. */
+    public FromImage(String image, List<RunnerVolume> volumes, Optional<Long> runAsUser) {
+      this(image, volumes, runAsUser, Optional.empty());
     }
 
     /** Returns what to mount. A reading identity gets no Secret, and cannot write to a claim. */

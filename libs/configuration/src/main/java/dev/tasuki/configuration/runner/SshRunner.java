@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Runs scripts on hosts over SSH.
@@ -15,6 +16,7 @@ import java.util.SortedMap;
  * @param port of the hosts that are found by their tags
  * @param knownHosts a file in OpenSSH's format, which also has the key of the jump host
  * @param stateDirectory where a script's files are kept on the host; absent for the default
+ * @param tags of the listed hosts, by their names
  */
 public record SshRunner(
     List<Host> hosts,
@@ -22,11 +24,25 @@ public record SshRunner(
     int port,
     Path knownHosts,
     Optional<Jump> jump,
-    Optional<String> stateDirectory)
+    Optional<String> stateDirectory,
+    SortedMap<String, SortedMap<String, String>> tags,
+    Optional<String> encoding)
     implements RunnerPlace {
   public SshRunner {
     hosts = List.copyOf(hosts);
     ec2Tags = SortedMaps.copyOf(ec2Tags);
+    tags = SortedMaps.copyOf(tags);
+  }
+
+  /** One whose hosts have no tags, and use UTF-8. */
+  public SshRunner(
+      List<Host> hosts,
+      SortedMap<String, String> ec2Tags,
+      int port,
+      Path knownHosts,
+      Optional<Jump> jump,
+      Optional<String> stateDirectory) {
+    this(hosts, ec2Tags, port, knownHosts, jump, stateDirectory, new TreeMap<>(), Optional.empty());
   }
 
   /**

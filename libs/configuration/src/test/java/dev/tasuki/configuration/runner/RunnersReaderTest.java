@@ -24,7 +24,8 @@ class RunnersReaderTest {
       runners:
         hosts:
           ssh:
-            hosts: [app-1, "app-2:2200", "[fd00::5]"]
+            hosts: [app-1, { names: ["app-2:2200", "[fd00::5]"], tags: { role: db } }]
+            encoding: shift_jis
             port: 2222
             known-hosts: known_hosts
             jump: { host: bastion }
@@ -79,6 +80,8 @@ class RunnersReaderTest {
             new SshRunner.Host("app-2:2200", "app-2", 2200),
             new SshRunner.Host("[fd00::5]", "fd00::5", 2222));
     assertThat(ssh.jump().orElseThrow().host().port()).isEqualTo(22);
+    assertThat(ssh.tags()).containsOnlyKeys("app-2:2200", "[fd00::5]");
+    assertThat(ssh.encoding()).contains("Shift_JIS");
     assertThat(ssh.knownHosts()).isEqualTo(Path.of("/etc/tasuki/known_hosts"));
   }
 

@@ -309,7 +309,10 @@ public record IncidentRun(
   }
 
   private static Text ending(RunView run) {
-    boolean whole = run.changes().size() <= ENTRIES && run.results().evidence().size() <= ENTRIES;
+    boolean whole =
+        run.leftOut().isEmpty()
+            && run.changes().size() <= ENTRIES
+            && run.results().evidence().size() <= ENTRIES;
     Text result = run.result().cut(TEXT);
     return Text.of(
         "now.ended",

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param escalation groups that are paged, and may decide as well, once nobody has answered in time
  * @param breakGlass who may pass it alone with a reason; empty where nobody may
  * @param contain what begins without an approval and is reviewed afterwards; empty for nothing
+ * @param rolloutLimit how long an approval lasts at most while its run keeps working
  */
 public record GatePolicy(
     List<List<String>> approvals,
@@ -24,10 +25,22 @@ public record GatePolicy(
     Duration validFor,
     List<String> escalation,
     Optional<BreakGlass> breakGlass,
-    Optional<ContainFirst> contain) {
+    Optional<ContainFirst> contain,
+    Optional<Duration> rolloutLimit) {
   public GatePolicy {
     approvals = approvals.stream().map(List::copyOf).toList();
     escalation = List.copyOf(escalation);
+  }
+
+  /** One without a limit of its own for rollouts. */
+  public GatePolicy(
+      List<List<String>> approvals,
+      Duration expires,
+      Duration validFor,
+      List<String> escalation,
+      Optional<BreakGlass> breakGlass,
+      Optional<ContainFirst> contain) {
+    this(approvals, expires, validFor, escalation, breakGlass, contain, Optional.empty());
   }
 
   /** One under which nothing begins without an approval. */
@@ -51,6 +64,6 @@ public record GatePolicy(
         approvals.stream()
             .map(groups -> Stream.concat(groups.stream(), escalation.stream()).distinct().toList())
             .toList();
-    return new GatePolicy(wider, expires, validFor, escalation, breakGlass, contain);
+    return new GatePolicy(wider, expires, validFor, escalation, breakGlass, contain, rolloutLimit);
   }
 }

@@ -42,6 +42,9 @@ public enum CommandGap {
               UserCommand.UNDO,
               UserCommand.PASS,
               UserCommand.CLOSE,
+              UserCommand.SKIP_ITEM,
+              UserCommand.RETRY_FAILED,
+              UserCommand.RERUN_FAILED,
               UserCommand.ABORT);
       case AGENT_SAFEGUARD ->
           List.of(

@@ -28,6 +28,9 @@ public enum UserCommand {
   UNDO("undo", Reason.REQUIRED),
   PASS("pass", Reason.REQUIRED),
   CLOSE("close", Reason.REQUIRED),
+  SKIP_ITEM("skip-item", Reason.REQUIRED),
+  RETRY_FAILED("retry-failed"),
+  RERUN_FAILED("rerun-failed"),
   ABORT("abort", Reason.REQUIRED),
   PAUSE("pause", Reason.REQUIRED),
   RESUME("resume"),
@@ -94,6 +97,8 @@ public enum UserCommand {
       case UNDO -> UNDO;
       case PASS -> PASS;
       case CLOSE -> CLOSE;
+      case SKIP_ITEM -> SKIP_ITEM;
+      case RETRY_FAILED -> RETRY_FAILED;
       case ABORT -> ABORT;
     };
   }

@@ -8,6 +8,7 @@ import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.loop.RepeatedCode;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
@@ -66,7 +67,7 @@ public record RunEntries(
         asked.revision() + asked.digest(),
         "",
         asked.ask(),
-        Map.of("question", asked));
+        Map.of("question", RepeatedCode.once(asked)));
   }
 
   public JournalEntry form(OpenForm form) {

@@ -80,7 +80,8 @@ public final class GatePolicies {
             .policy()
             .containFirst()
             .filter(_ -> request.risk() != Risk.IRREVERSIBLE)
-            .map(first -> first.escalatingTo(behind(List.of(List.of(first.review()))))));
+            .map(first -> first.escalatingTo(behind(List.of(List.of(first.review()))))),
+        rule.rolloutLimit());
   }
 
   /** The groups that the approvers escalate to and that are not asked anyway. */

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param triage present for a diagnosis that the triage started
  * @param agent the AI agent that started the run, such as {@code api:holmes}
  * @param fix present for the fix of a diagnosis
+ * @param rerun present for a run that takes only the failed items of another
  */
 public record Occasion(
     String incident,
@@ -21,7 +22,8 @@ public record Occasion(
     Optional<String> severity,
     Optional<Triage> triage,
     Optional<String> agent,
-    Optional<FixOrigin> fix) {
+    Optional<FixOrigin> fix,
+    Optional<Rerun> rerun) {
   private static final int LONGEST = 100;
 
   public Occasion {
@@ -42,22 +44,40 @@ public record Occasion(
         Optional.empty());
   }
 
+  public Occasion(
+      String incident,
+      boolean drill,
+      Optional<String> restrictedTo,
+      Optional<String> severity,
+      Optional<Triage> triage,
+      Optional<String> agent,
+      Optional<FixOrigin> fix) {
+    this(incident, drill, restrictedTo, severity, triage, agent, fix, Optional.empty());
+  }
+
   /** One that is only a label. */
   public Occasion(String incident, boolean drill) {
     this(incident, drill, Optional.empty(), Optional.empty());
   }
 
   public Occasion startedBy(Triage by) {
-    return new Occasion(incident, drill, restrictedTo, severity, Optional.of(by), agent, fix);
+    return new Occasion(
+        incident, drill, restrictedTo, severity, Optional.of(by), agent, fix, rerun);
   }
 
   public Occasion proposedBy(String name) {
-    return new Occasion(incident, drill, restrictedTo, severity, triage, Optional.of(name), fix);
+    return new Occasion(
+        incident, drill, restrictedTo, severity, triage, Optional.of(name), fix, rerun);
   }
 
   public Occasion fixing(FixOrigin origin) {
     return new Occasion(
-        incident, drill, restrictedTo, severity, triage, agent, Optional.of(origin));
+        incident, drill, restrictedTo, severity, triage, agent, Optional.of(origin), rerun);
+  }
+
+  public Occasion limitedTo(Rerun items) {
+    return new Occasion(
+        incident, drill, restrictedTo, severity, triage, agent, fix, Optional.of(items));
   }
 
   /** Empty where a run belongs to nothing. */

@@ -43,6 +43,11 @@ public record StartRecord(
     return occasion.flatMap(Occasion::agent);
   }
 
+  /** The failed items of an earlier run, if it is limited to them. */
+  public Optional<Rerun> rerun() {
+    return occasion.flatMap(Occasion::rerun);
+  }
+
   /** The diagnosis whose fix it is. */
   public Optional<FixOrigin> origin() {
     return occasion.flatMap(Occasion::fix);

@@ -1,6 +1,8 @@
 package dev.tasuki.runs.signed;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What a person may order for a held step. */
 public enum WayOn {
@@ -21,7 +23,13 @@ public enum WayOn {
   /** Runs the step despite a freeze. Only an approver of the freeze may order it. */
   PASS,
   /** Ends a held run that is no longer needed: nothing is undone, and {@code finally} runs. */
-  CLOSE;
+  CLOSE,
+  /** Skips the step and the remaining steps of its loop item. */
+  SKIP_ITEM,
+  /**
+   * Retries the step, and each step of its loop that has certainly failed and was held no later.
+   */
+  RETRY_FAILED;
 
   @JsonValue
   public String word() {
@@ -33,6 +41,17 @@ public enum WayOn {
       case ABORT -> "abort";
       case PASS -> "pass";
       case CLOSE -> "close";
+      case SKIP_ITEM -> "skip-item";
+      case RETRY_FAILED -> "retry-failed";
     };
+  }
+
+  public static Optional<WayOn> ofWord(String word) {
+    return Stream.of(values()).filter(way -> way.word().equals(word)).findFirst();
+  }
+
+  /** Whether it is a retry, which needs no reason. */
+  public boolean retries() {
+    return this == RETRY || this == RETRY_FAILED;
   }
 }

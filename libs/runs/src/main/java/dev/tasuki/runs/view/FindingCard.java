@@ -122,7 +122,7 @@ public record FindingCard(
 
   /** Whether the card of a run has all that its last message says, so that nobody shows both. */
   public static boolean tellsResult(RunView run) {
-    return run.changes().isEmpty()
+    return run.changeCount() == 0
         && run.leftOpen().isEmpty()
         && (run.state() == RunState.HANDED_OVER
             || (run.start().mode() == Mode.DIAGNOSE && run.state() == RunState.DONE));

@@ -62,7 +62,7 @@ final class NextCommand {
       commands.add(
           Text.of(
                   view.open().approvals().isEmpty() ? "view.next.watch" : "view.next.notyours",
-                  COMMAND + "show " + shortId(view) + " --watch")
+                  show(view) + " --watch")
               .in(language));
     }
     return commands;
@@ -70,7 +70,11 @@ final class NextCommand {
 
   private List<String> afterItsEnd(RunView view) {
     List<String> commands =
-        FixOffer.shown(view, language).stream().flatMap(offer -> fix(view, offer)).toList();
+        new ArrayList<>(
+            FixOffer.shown(view, language).stream().flatMap(offer -> fix(view, offer)).toList());
+    if (view.offersRerun()) {
+      commands.add(COMMAND + "rerun-failed " + shortId(view));
+    }
     if (view.leftOpen().isPresent()) {
       return Stream.concat(
               Stream.of(Text.of("view.next.left-open").in(language)), commands.stream())
@@ -113,6 +117,10 @@ final class NextCommand {
     return TerminalText.line(proposal.command(), Integer.MAX_VALUE);
   }
 
+  static String show(RunView view) {
+    return COMMAND + "show " + shortId(view);
+  }
+
   static String approve(RunView view, OpenApproval request) {
     return COMMAND + "approve " + shortId(view) + " " + request.gate();
   }
@@ -149,7 +157,7 @@ final class NextCommand {
                           + "=VALUE")
                   : List.of(start, start + " --input NAME=VALUE");
       case "abort" ->
-          view.changes().isEmpty()
+          view.changeCount() == 0
               ? List.of(start + " --reason TEXT")
               : List.of(start + " --undo --reason TEXT", start + " --leave --reason TEXT");
       case "done" -> {
@@ -157,6 +165,7 @@ final class NextCommand {
         held.needed().forEach(field -> done.append(' ').append(field).append("=VALUE"));
         yield List.of(done + (held.proof() ? " --proof REF" : "") + " --reason TEXT");
       }
+      case "retry-failed" -> List.of(start);
       default -> List.of(start + " --reason TEXT");
     };
   }

@@ -85,7 +85,9 @@ public final class RunText {
 
   /** One open approval request with its plan, and the exact commands that answer it. */
   public String approvalRequest(RunView view, OpenApproval request) {
-    return String.join("\n", requests.lines(view, request)) + "\n";
+    List<String> lines = new ArrayList<>(requests.lines(view, request));
+    new LoopText(style).hint(view).ifPresent(lines::add);
+    return String.join("\n", lines) + "\n";
   }
 
   /** One open form. */
@@ -117,6 +119,7 @@ public final class RunText {
     List<String> lines = new ArrayList<>(head(view, card));
     lines.add("");
     lines.addAll(summary(view, card, yours));
+    lines.addAll(new LoopText(style).lines(view));
     for (OpenApproval request : view.open().approvals()) {
       lines.add("");
       lines.addAll(requests.lines(view, request));
@@ -223,7 +226,13 @@ public final class RunText {
         card.changes().stream()
             .flatMap(it -> Stream.concat(Stream.of(change(view, it)), effects(it)))
             .toList());
-    if (view.changes().isEmpty()) {
+    if (view.changeCount() > view.changes().size()) {
+      table.row(
+          view.changes().isEmpty() ? label("view.changed") : Cell.of(""),
+          Cell.of(
+              Text.of("view.items.more-changes", view.changeCount() - view.changes().size())
+                  .in(language)));
+    } else if (view.changes().isEmpty()) {
       table.row(label("view.changed"), Cell.of(Text.of("view.changed.nothing").in(language)));
     }
     if (finding.isEmpty() || !FindingCard.tellsResult(view)) {

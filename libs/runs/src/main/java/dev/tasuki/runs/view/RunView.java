@@ -1,10 +1,14 @@
 package dev.tasuki.runs.view;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.AlertOrigin;
+import dev.tasuki.runs.view.loop.ItemState;
+import dev.tasuki.runs.view.loop.LeftOut;
+import dev.tasuki.runs.view.loop.LoopView;
 import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.runs.view.parts.OpenItems;
 import dev.tasuki.runs.view.parts.RunChange;
@@ -25,6 +29,8 @@ import java.util.regex.Pattern;
  * @param changes what the run changed, in order
  * @param steps the step tree, flattened in order
  * @param answers what users said at gates and in forms and what they ordered, oldest first
+ * @param loops the progress of each loop that has many items
+ * @param leftOut present if the view is folded, so that its lists have only some of those items
  */
 public record RunView(
     String id,
@@ -37,7 +43,9 @@ public record RunView(
     List<RunChange> changes,
     List<StepView> steps,
     List<GivenAnswer> answers,
-    @JsonUnwrapped RunResults results) {
+    @JsonUnwrapped RunResults results,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LoopView> loops,
+    Optional<LeftOut> leftOut) {
   private static final int PARTS_OF_AN_ID = 3;
   private static final Pattern RUN_ID = Pattern.compile("[^: ]+:[^: ]+:[^: ]{10}");
 
@@ -45,6 +53,55 @@ public record RunView(
     changes = List.copyOf(changes);
     steps = List.copyOf(steps);
     answers = List.copyOf(answers);
+    loops = List.copyOf(loops);
+  }
+
+  /** A view without long loops. */
+  public RunView(
+      String id,
+      String runbook,
+      String title,
+      Target target,
+      StartDetails start,
+      RunProgress progress,
+      OpenItems open,
+      List<RunChange> changes,
+      List<StepView> steps,
+      List<GivenAnswer> answers,
+      RunResults results) {
+    this(
+        id,
+        runbook,
+        title,
+        target,
+        start,
+        progress,
+        open,
+        changes,
+        steps,
+        answers,
+        results,
+        List.of(),
+        Optional.empty());
+  }
+
+  /** The number of its changes, with those that a folded view leaves out. */
+  public int changeCount() {
+    return changes.size() + leftOut.map(LeftOut::changes).orElse(0);
+  }
+
+  /** Whether it has ended with items on which it can be run again. */
+  public boolean offersRerun() {
+    return state().ended()
+        && !reasonNamesRun()
+        && loops.stream().anyMatch(it -> it.failures() > 0)
+        && loops.stream().allMatch(it -> it.count(ItemState.UNDONE) == 0);
+  }
+
+  public RunView withLoops(List<LoopView> others, Optional<LeftOut> folded) {
+    return new RunView(
+        id, runbook, title, target, start, progress, open, changes, steps, answers, results, others,
+        folded);
   }
 
   public RunState state() {
@@ -94,7 +151,9 @@ public record RunView(
         changes,
         others,
         answers,
-        results);
+        results,
+        loops,
+        leftOut);
   }
 
   public RunView withLocks(List<RunLock> locks) {
@@ -109,17 +168,21 @@ public record RunView(
         changes,
         steps,
         answers,
-        results);
+        results,
+        loops,
+        leftOut);
   }
 
   public RunView withChanges(List<RunChange> others) {
     return new RunView(
-        id, runbook, title, target, start, progress, open, others, steps, answers, results);
+        id, runbook, title, target, start, progress, open, others, steps, answers, results, loops,
+        leftOut);
   }
 
   public RunView withAnswers(List<GivenAnswer> others) {
     return new RunView(
-        id, runbook, title, target, start, progress, open, changes, steps, others, results);
+        id, runbook, title, target, start, progress, open, changes, steps, others, results, loops,
+        leftOut);
   }
 
   public RunView withNotes(List<Text> notes) {
@@ -134,7 +197,9 @@ public record RunView(
         changes,
         steps,
         answers,
-        results);
+        results,
+        loops,
+        leftOut);
   }
 
   public RunView withFinding(Optional<RunFinding> finding) {
@@ -157,7 +222,9 @@ public record RunView(
         changes.stream().map(RunChange::worthAnnouncing).toList(),
         steps.stream().map(step -> step.withOmission(Optional.empty())).toList(),
         List.of(),
-        results.withFinding(Optional.empty()));
+        results.withFinding(Optional.empty()),
+        loops,
+        leftOut);
   }
 
   public RunView withUnavailable(List<UnavailableFix> fixes) {
@@ -166,7 +233,8 @@ public record RunView(
 
   private RunView withResults(RunResults other) {
     return new RunView(
-        id, runbook, title, target, start, progress, open, changes, steps, answers, other);
+        id, runbook, title, target, start, progress, open, changes, steps, answers, other, loops,
+        leftOut);
   }
 
   /** For a run that executes what this one has looked at. */

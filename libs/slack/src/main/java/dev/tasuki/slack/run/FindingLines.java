@@ -93,7 +93,7 @@ public record FindingLines(RunView view, FindingCard card, Locale language) {
     lines.add(line(RunFailure.isPast(view) ? "past-harm" : "harm", card.harm(), LONGEST));
     lines.add(cause(card.cause(), LONGEST_PARAGRAPH));
     card.evidence().stream().limit(most).forEach(it -> lines.add(new Line("", it, LONGEST)));
-    if (view.changes().isEmpty()) {
+    if (view.changeCount() == 0) {
       lines.add(line("advice", card.advice(), LONGEST_IN_REQUEST));
     }
     lines.add(line("remark", card.remark(), LONGEST_IN_REQUEST));

@@ -2,13 +2,14 @@ package dev.tasuki.slack.run;
 
 /** The names of buttons on the messages of a run. Old messages keep them: never rename one. */
 public final class RunButtons {
-  /** Its value is the id of the run, as for the next four. */
+  /** Its value is the id of the run, as for the next five. */
   public static final String DETAILS = "tasuki.details";
 
   public static final String PAUSE = "tasuki.pause";
   public static final String RESUME = "tasuki.resume";
   public static final String STOP = "tasuki.stop";
   public static final String EXECUTE = "tasuki.execute";
+  public static final String RERUN = "tasuki.rerun";
 
   /** Its value is a {@link StepReference}, as for {@link #way}. */
   public static final String ANSWER = "tasuki.answer";

@@ -11,6 +11,8 @@ import dev.tasuki.runs.view.ShownSteps;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.loop.ItemState;
+import dev.tasuki.runs.view.loop.LoopCard;
 import dev.tasuki.runs.view.parts.RunProposal;
 import dev.tasuki.runs.view.run.ChangeLine;
 import dev.tasuki.runs.view.run.RunCard;
@@ -36,6 +38,7 @@ import java.util.function.UnaryOperator;
 public final class RunMessage {
   static final int MOST_CHANGES = 4;
   private static final int MOST_PROPOSALS = 3;
+  private static final int MOST_GROUPS = 8;
   private static final int MOST_LINES = 100;
   private static final int LONGEST_RESULT = 700;
   private static final int LONGEST_LINE = 250;
@@ -131,7 +134,8 @@ public final class RunMessage {
       lines.add(reason(view, language, LONGEST_REASON));
     }
     boolean diagnosed = view.start().mode() == Mode.DIAGNOSE && view.state() == RunState.DONE;
-    if (!diagnosed || !card.changes().isEmpty()) {
+    LoopCard.of(view, language, UnaryOperator.identity()).forEach(loop -> addLoop(loop, lines));
+    if (!diagnosed || view.changeCount() > 0) {
       lines.addAll(changes(view, language, mostChanges));
     }
     if (finding.isPresent() && FindingCard.tellsResult(view)) {
@@ -154,13 +158,21 @@ public final class RunMessage {
     return lines;
   }
 
+  private static void addLoop(LoopCard loop, List<String> lines) {
+    lines.add("*" + SlackText.line(loop.title(), 100) + ":* " + loop.counts());
+    loop.rows().stream()
+        .filter(row -> row.state() != ItemState.WAITING)
+        .limit(MOST_GROUPS)
+        .forEach(row -> lines.add(INDENT + "• " + SlackText.line(row.plain(), LONGEST_LINE)));
+  }
+
   /** A heading, and a line for each of the newest changes with what can become of it. */
   public static List<String> changes(RunView view, Locale language, int mostChanges) {
     List<String> lines = new ArrayList<>();
     lines.add(
         Text.of(
                 view.state().ended() ? "chat.run.changes" : "chat.run.changed",
-                view.changes().isEmpty() ? Text.of("chat.nothing").in(language) : "")
+                view.changeCount() == 0 ? Text.of("chat.nothing").in(language) : "")
             .in(language));
     int hidden = Math.max(0, view.changes().size() - mostChanges);
     if (hidden > 0) {
@@ -170,6 +182,12 @@ public final class RunMessage {
         .skip(hidden)
         .map(change -> change(change) + (view.state().ended() ? effects(change) : ""))
         .forEach(lines::add);
+    if (view.changeCount() > view.changes().size()) {
+      lines.add(
+          INDENT
+              + Text.of("view.items.more-changes", view.changeCount() - view.changes().size())
+                  .in(language));
+    }
     return lines;
   }
 
@@ -190,6 +208,8 @@ public final class RunMessage {
               ? button(view, "chat.button.resume", RunButtons.RESUME)
               : button(view, "chat.button.pause", RunButtons.PAUSE));
       buttons.add(button(view, "chat.button.stop", RunButtons.STOP));
+    } else if (view.offersRerun()) {
+      buttons.add(button(view, "view.items.rerun", RunButtons.RERUN));
     }
     List<Block> proposals =
         view.state().ended()

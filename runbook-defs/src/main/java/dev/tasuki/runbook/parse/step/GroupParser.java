@@ -2,6 +2,7 @@ package dev.tasuki.runbook.parse.step;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Expression;
+import dev.tasuki.runbook.definition.ItemCount;
 import dev.tasuki.runbook.definition.OnTimeout;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
@@ -73,8 +74,13 @@ public final class GroupParser {
     boolean named =
         as.filter(name -> NameRules.checkName(name, Text.of("subject.item"), reader.problems()))
             .isPresent();
-    int atMost = reader.whole("at-most", 1, MOST_AT_ONCE).orElse(1L).intValue();
+    List<ItemCount> waves =
+        reader.texts("waves").stream().flatMap(it -> count("waves", it, reader).stream()).toList();
+    Optional<ItemCount> tolerate =
+        reader.scalar("tolerate").flatMap(it -> count("tolerate", it, reader));
     int max = reader.whole("max", 1, MOST_ITEMS).orElse((long) USUAL_ITEMS).intValue();
+    long usualAtOnce = waves.isEmpty() ? 1 : Math.min(max, MOST_AT_ONCE);
+    int atMost = reader.whole("at-most", 1, MOST_AT_ONCE).orElse(usualAtOnce).intValue();
     int stopAfter = reader.whole("stop-after", 1, MOST_ITEMS).orElse(1L).intValue();
     reader.done();
     if (in.isEmpty() || !named) {
@@ -91,7 +97,23 @@ public final class GroupParser {
             group.steps(),
             group.cover(),
             group.timeout(),
-            group.onTimeout()));
+            group.onTimeout(),
+            waves,
+            tolerate));
+  }
+
+  private static Optional<ItemCount> count(String key, Scalar written, MappingReader reader) {
+    Optional<ItemCount> count = ItemCount.parse(written.text());
+    if (count.isEmpty()) {
+      reader
+          .problems()
+          .error(
+              RunbookError.VALUE_OUT_OF_BOUNDS,
+              written.place(),
+              Text.of("loop.no-count", key, written.text()),
+              Text.of("loop.no-count.hint"));
+    }
+    return count;
   }
 
   private List<Step> inside(Step.Head head, MappingReader reader, String key, Text ifNone) {

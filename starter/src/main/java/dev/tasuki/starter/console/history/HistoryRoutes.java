@@ -247,7 +247,7 @@ final class HistoryRoutes {
                 RunView::id,
                 run ->
                     FindingCard.of(run, words.language())
-                        .filter(card -> card.named() && run.changes().isEmpty())
+                        .filter(card -> card.named() && run.changeCount() == 0)
                         .map(FindingCard::causeInOneLine)
                         .orElseGet(() -> ShortText.of(words.card(run).result(), 200))));
   }

@@ -128,7 +128,7 @@ public final class WaitingRuns {
 
   private SharedRead<RunView> view(String id) {
     return new SharedRead<>(
-        _ -> temporal.view(id),
+        _ -> temporal.folded(id),
         Duration.ofSeconds(10),
         Duration.ofSeconds(30),
         System::nanoTime,

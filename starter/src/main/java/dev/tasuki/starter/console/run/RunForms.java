@@ -32,6 +32,14 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
   static final String TICK = "tick.";
   static final String FIELD = "field.";
 
+  /** The order of the buttons. */
+  private static final List<WayOn> WAYS =
+      Stream.concat(
+              Stream.of(WayOn.RETRY_FAILED, WayOn.RETRY, WayOn.SKIP, WayOn.SKIP_ITEM),
+              Stream.of(WayOn.values()))
+          .distinct()
+          .toList();
+
   /**
    * Each carries the revision and the digest of what is shown.
    *
@@ -73,7 +81,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
   }
 
   List<ActionForm> of(HeldStep held) {
-    return Stream.of(WayOn.values())
+    return WAYS.stream()
         .filter(way -> held.ways().contains(way))
         .filter(way -> way == WayOn.PASS ? may(Verb.COMMAND) : mayCommand())
         .map(way -> about(way(held, way), held.path(), held.revision()))
@@ -138,7 +146,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
               "",
               0));
     }
-    return run.state().ended() ? List.of() : forms;
+    return forms;
   }
 
   private ActionForm way(HeldStep held, WayOn way) {
@@ -155,7 +163,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
                   .asking(
                       held.proof() ? List.of(Input.line("proof", text("web.proof"))) : List.of());
           case ABORT -> abort(form);
-          case SKIP, UNDO, PASS, CLOSE -> form;
+          case SKIP, UNDO, PASS, CLOSE, SKIP_ITEM, RETRY_FAILED -> form;
         };
     return filled.asking(reason(UserCommand.of(way)));
   }
@@ -204,5 +212,14 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
 
   private String text(String key, Object... arguments) {
     return visit.words().text(key, arguments);
+  }
+
+  /** Runs an ended run again on its failed items. */
+  List<ActionForm> rerun() {
+    return run.offersRerun() && may(Verb.ofMode(run.start().mode().word()))
+        ? List.of(
+            ActionForm.of(UserCommand.RERUN_FAILED, text("view.items.rerun"))
+                .saying(text("view.items.rerun.about")))
+        : List.of();
   }
 }

@@ -13,9 +13,11 @@ import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.starter.console.ConsoleOn;
+import dev.tasuki.starter.console.PagePaths;
 import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.Reading;
 import dev.tasuki.starter.console.Visit;
@@ -24,6 +26,7 @@ import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.console.inbox.FixClicks;
 import dev.tasuki.starter.console.inbox.WaitingRuns;
 import dev.tasuki.starter.decision.Decisions;
+import dev.tasuki.starter.failure.Reruns;
 import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.output.RunOutputs;
 import dev.tasuki.starter.pause.Switching;
@@ -65,6 +68,7 @@ final class RunPageRoutes {
   private final WaitingRuns inbox;
   private final RunbookTitles titles;
   private final FixClicks fixes;
+  private final Reruns reruns;
   private final Switching switching;
 
   RunPageRoutes(
@@ -78,10 +82,12 @@ final class RunPageRoutes {
       WaitingRuns inbox,
       RunbookTitles titles,
       FixClicks fixes,
+      Reruns reruns,
       Switching switching,
       RunOutputs outputs) {
     this.outputs = outputs;
     this.fixes = fixes;
+    this.reruns = reruns;
     this.switching = switching;
     this.configuration = configuration;
     this.visits = visits;
@@ -107,6 +113,7 @@ final class RunPageRoutes {
 
   @Post
   @Consumes(MediaType.ALL)
+  @Offers(UserCommand.RERUN_FAILED)
   HttpResponse<?> act(HttpRequest<?> request, String id, @Body byte[] body) {
     return visits.act(
         request,
@@ -114,6 +121,9 @@ final class RunPageRoutes {
         visit -> {
           if (visit.form().order().equals("fix")) {
             return fixes.answer(visit);
+          }
+          if (visit.form().order().equals(UserCommand.RERUN_FAILED.words())) {
+            return new PageReply.Moved(PagePaths.run(reruns.start(visit.person(), id).id()), "");
           }
           String run = runs.find(visit.person(), id);
           Answer answer = orders.send(visit.person(), run, visit.form());
@@ -124,7 +134,12 @@ final class RunPageRoutes {
   }
 
   private PageReply page(Visit visit, String id) {
-    RunPage page = runs.page(visit.person(), runs.find(visit.person(), id));
+    ItemSelection items =
+        ItemSelection.read(
+            visit.query().get("item"),
+            visit.query().get("state"),
+            visit.query().find("page").isPresent() ? visit.page() : 0);
+    RunPage page = runs.page(visit.person(), runs.find(visit.person(), id), Optional.of(items));
     RunView run = page.view();
     RunForms forms = new RunForms(visit, run, allowances, configuration.policy().breakGlass());
     return new PageReply.Screen(
@@ -141,7 +156,7 @@ final class RunPageRoutes {
             run.open().forms().stream().map(it -> new RunScreen.Asked<>(it, forms.of(it))).toList(),
             review(visit, run)
                 .map(it -> new RunScreen.Asked<>(it, it.value().map(forms::of).orElse(List.of()))),
-            forms.controls(),
+            run.state().ended() ? forms.rerun() : forms.controls(),
             next(visit, run),
             StepRow.of(run, visit.words()),
             configuration.journal().isPresent(),
@@ -192,7 +207,7 @@ final class RunPageRoutes {
   private Optional<Reading<ReviewView>> review(Visit visit, RunView run) {
     boolean possible =
         run.answers().stream().anyMatch(answer -> answer.what().equals(GivenAnswer.BREAK_GLASS))
-            || (configuration.policy().containFirst().isPresent() && !run.changes().isEmpty());
+            || (configuration.policy().containFirst().isPresent() && run.changeCount() > 0);
     return possible && temporal.presence(ReviewWorkflow.idOf(run.id())) != RunPresence.NONE
         ? Optional.of(Reading.of(visit.words(), () -> decisions.toReview(run.id())))
         : Optional.empty();

@@ -41,7 +41,7 @@ public final class ListRows {
   /** What a run does now, or else why no worker says it. */
   public static Text askNow(TemporalRuns temporal, String run) {
     try {
-      return RunLine.shortened(NowText.forLists(temporal.view(run)));
+      return RunLine.shortened(NowText.forLists(temporal.folded(run)));
     } catch (RunbookException e) {
       return RunLine.shortened(Text.join(": ", e.error().id(), e.text()));
     }

@@ -59,7 +59,10 @@ record ForgottenRun(
         facts.add(denied(decision));
       }
     }
-    facts.addAll(changes(run, store, known));
+    // A folded view lacks most changes. Workers still refuse to repeat one that the journal has.
+    if (view.leftOut().isEmpty()) {
+      facts.addAll(changes(run, store, known));
+    }
     run.end()
         .ifPresent(
             end -> facts.add(Text.of("restore.ended", end.at(), Bounded.line(end.text(), 200))));

@@ -108,6 +108,8 @@ public final class Dialogs {
           visit -> held.ordered(visit, way));
     }
     alias(held::typedStop, "stop");
+    word(UserCommand.RERUN_FAILED, run::typedRerun);
+    dialog(RunButtons.RERUN, visit -> run.askRerun(visit, visit.request().value()), run::rerun);
     OnCallDialog onCall = new OnCallDialog(service, clock);
     word(UserCommand.LIST_ON_CALL, onCall::typed, "oncall");
     word(UserCommand.TAKE_SHIFT, onCall::typed);

@@ -91,16 +91,15 @@ record HeldDialog(RunService service) {
 
   SlackReply typedStop(PersonRequest visit, TypedCommand typed) {
     typed.allow("reason", UNDO, LEAVE);
-    RunView view =
-        service
-            .page(
-                visit.person(),
-                typed.subject().orElseThrow(() -> Declined.usage("dialog.typed.stop")))
-            .view();
+    String run = typed.subject().orElseThrow(() -> Declined.usage("dialog.typed.stop"));
     List<String> said = Stream.of(UNDO, LEAVE).filter(typed::flag).toList();
     return said.size() == 1 && !typed.reason(1).isEmpty()
-        ? stop(visit, view, typed.flag(UNDO), typed.reason(1))
-        : stopForm(visit, view, said.size() == 1 ? said : List.of(), typed.reason(1));
+        ? stop(visit, run, typed.flag(UNDO), typed.reason(1))
+        : stopForm(
+            visit,
+            service.page(visit.person(), run).view(),
+            said.size() == 1 ? said : List.of(),
+            typed.reason(1));
   }
 
   SlackReply askStop(PersonRequest visit) {
@@ -111,16 +110,16 @@ record HeldDialog(RunService service) {
   SlackReply stopped(PersonRequest visit) {
     return stop(
         visit,
-        view(visit),
+        view(visit).id(),
         visit.request().field(CHANGES).equals(UNDO),
         visit.request().field("reason"));
   }
 
-  private SlackReply stop(PersonRequest visit, RunView view, boolean undo, String reason) {
+  private SlackReply stop(PersonRequest visit, String run, boolean undo, String reason) {
     return visit.said(
         service.command(
             visit.person(),
-            view.id(),
+            run,
             new CommandRequest("", 0, WayOn.ABORT, undo, reason, visit.request().clickId())));
   }
 
@@ -173,7 +172,7 @@ record HeldDialog(RunService service) {
     return switch (way) {
       case RETRY -> held.changeable();
       case DONE -> held.needed();
-      case SKIP, UNDO, ABORT, PASS, CLOSE -> List.of();
+      case SKIP, UNDO, ABORT, PASS, CLOSE, SKIP_ITEM, RETRY_FAILED -> List.of();
     };
   }
 
@@ -183,7 +182,9 @@ record HeldDialog(RunService service) {
     if (!view.start().firstRunId().equals(step.firstRunId())) {
       throw outdated(visit, view);
     }
-    return view;
+    boolean foldedAway =
+        view.leftOut().isPresent() && !step.step().isEmpty() && step.held(view).isEmpty();
+    return foldedAway ? service.page(visit.person(), step.run(), step.step()).view() : view;
   }
 
   private static HeldStep held(PersonRequest visit, RunView view) {

@@ -73,6 +73,26 @@ record RunDialog(
     return window(visit, service.page(visit.person(), visit.request().value()).view());
   }
 
+  SlackReply typedRerun(PersonRequest visit, TypedCommand typed) {
+    typed.allow();
+    return typed.subject().map(run -> askRerun(visit, run)).orElseGet(() -> home.mine(visit));
+  }
+
+  SlackReply askRerun(PersonRequest visit, String run) {
+    RunView view = service.page(visit.person(), run).view();
+    return visit.form(
+        "dialog.rerun",
+        RunButtons.RERUN,
+        view.id(),
+        List.of(HeldDialog.about(visit, view, visit.text("view.items.rerun.about"))));
+  }
+
+  SlackReply rerun(PersonRequest visit) {
+    StartAnswer started = service.rerun(visit.person(), visit.request().value());
+    return told(
+        visit, started.joined() ? "dialog.rerun.joined" : "dialog.rerun.started", started.id());
+  }
+
   /** The approval request of a fix that the reader has just opened, if they may decide it. */
   SlackReply opened(PersonRequest visit, StartAnswer started) {
     Optional<RunPage> asking = service.asking(visit.person(), started.id());

@@ -57,6 +57,12 @@ public interface RunService {
   /** One run, by its id or a unique prefix of its hash. */
   RunPage page(Person person, String run);
 
+  /** The same, with the loop item that has this step in place of the usual samples. */
+  RunPage page(Person person, String run, String step);
+
+  /** As {@link Reruns#start}. */
+  StartAnswer rerun(Person person, String run);
+
   /**
    * An open run, as it is known without a worker.
    *

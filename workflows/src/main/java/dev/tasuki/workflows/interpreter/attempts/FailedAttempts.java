@@ -26,6 +26,9 @@ final class FailedAttempts {
   private static final Duration JOURNAL_AGAIN = Duration.ofSeconds(10);
   private static final Duration LONGEST_BACKOFF = Duration.ofMinutes(1);
 
+  /** With the pauses and the time to connect, the last of these attempts fails within a minute. */
+  private static final Duration FOR_A_FIRST_CONTACT = Duration.ofSeconds(12);
+
   private final Run run;
   private final SlowReads slowReads;
   private final Gatekeeper gates;
@@ -124,7 +127,10 @@ final class FailedAttempts {
             || (failure.code() == RunbookError.CANCELLED && !cancelled);
     if (repeatable && staysUnreachable(node, failure)) {
       Text why =
-          Text.of("execution.cannot-start", Executions.PATIENCE.toMinutes(), failure.message());
+          isNeverReached(node, failure)
+              ? Text.of("execution.never-reached", failure.message())
+              : Text.of(
+                  "execution.cannot-start", Executions.PATIENCE.toMinutes(), failure.message());
       run.ends.fail(node, failure.code(), why, StepState.FAILED);
       return;
     }
@@ -165,7 +171,21 @@ final class FailedAttempts {
     if (!counts) {
       step.calls.forgetOutage();
     }
-    return counts && !run.now.isBefore(step.calls.unreachable(run.now).plus(Executions.PATIENCE));
+    Duration patience =
+        counts && isNeverReached(node, failure) ? FOR_A_FIRST_CONTACT : Executions.PATIENCE;
+    return counts && !run.now.isBefore(step.calls.unreachable(run.now).plus(patience));
+  }
+
+  /** A host that the run has reached before may be rebooting, and gets more time. */
+  private boolean isNeverReached(Node node, CallFailure failure) {
+    Object host = run.step(node).inputs.values().get("host");
+    return failure.code() == RunbookError.TARGET_UNSENT
+        && host != null
+        && run.memory.steps.values().stream()
+            .noneMatch(
+                it ->
+                    (it.tries.began() || it.mayHaveChanged())
+                        && host.equals(it.inputs.values().get("host")));
   }
 
   /** An unassigned manual task has an unknown outcome only after a reset. */

@@ -4,19 +4,35 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.runs.signed.Rerun;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** The items of loops, which a gate around a loop may need before the loop is entered. */
 public final class LoopItems {
+  private static final int FEW = 5;
+
   private LoopItems() {}
+
+  /** Whether a loop has so many items that users see counts and samples in place of each. */
+  public static boolean areMany(Node loop) {
+    return loop.step instanceof Step.Loop && loop.children.size() > FEW;
+  }
 
   public static List<Object> evaluate(Run run, Node node, Step.Loop loop) {
     Object list = Expressions.needed(loop.in(), run.scope.of(node));
     if (list instanceof List<?> items) {
-      return items.stream().map(Kept::write).toList();
+      List<Object> all = items.stream().map(Kept::write).toList();
+      return run.start
+          .body()
+          .rerun()
+          .filter(_ -> !node.aside())
+          .map(it -> failedOf(run, node, all, it))
+          .orElse(all);
     }
     throw new RunbookException(
         RunbookError.EXPRESSION_INVALID,
@@ -42,5 +58,24 @@ public final class LoopItems {
       step.loop.setItems(items);
       run.tree.items(node);
     }
+  }
+
+  /**
+   * Every loop over a failed item is limited, or one might stop hosts that the next would not
+   * start.
+   */
+  private static List<Object> failedOf(Run run, Node loop, List<Object> all, Rerun rerun) {
+    Set<String> keys = new TreeSet<>(rerun.items());
+    List<Object> failed = all.stream().filter(item -> keys.contains(Rerun.key(item))).toList();
+    if (failed.isEmpty() && rerun.loops().contains(nameInRerun(run, loop))) {
+      throw new RunbookException(
+          RunbookError.VALUE_OUT_OF_BOUNDS, Text.of("rerun.items-gone", rerun.of()));
+    }
+    return failed.isEmpty() ? all : failed;
+  }
+
+  /** As in {@link Rerun#loops}. */
+  public static String nameInRerun(Run run, Node loop) {
+    return run.reference.runbook() + " " + loop.path;
   }
 }

@@ -5,6 +5,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.AskedApprovers;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.pinned.ActionFacts;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,9 @@ public final class Node {
 
   /** The index among the steps of the body; meaningless if {@link #aside} is true. */
   public int position;
+
+  /** Caches the step's entry in the run's memory, until {@link Run#forget}. */
+  Optional<StepMemory> memory = Optional.empty();
 
   /** Caches the facts of the step's action. */
   public Optional<ActionFacts> facts = Optional.empty();
@@ -97,6 +101,29 @@ public final class Node {
 
   public boolean item() {
     return parent.map(p -> p.step instanceof Step.Loop).orElse(false);
+  }
+
+  /** The loop items that are or enclose this step, innermost first. A cleanup has only its own. */
+  public List<Node> items() {
+    List<Node> items = new ArrayList<>();
+    for (Node at = this; at.parent.isPresent(); at = at.parent.get()) {
+      if (at.item()) {
+        items.add(at);
+      }
+    }
+    return items;
+  }
+
+  /** This step and the steps inside it, in order, without their cleanups. */
+  public List<Node> withInner() {
+    List<Node> all = new ArrayList<>();
+    addTo(all);
+    return all;
+  }
+
+  private void addTo(List<Node> all) {
+    all.add(this);
+    children.forEach(child -> child.addTo(all));
   }
 
   /** Throws unless the step is an action. */

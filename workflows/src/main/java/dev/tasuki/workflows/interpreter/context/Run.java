@@ -59,6 +59,7 @@ public final class Run extends Outbox {
   public final ChangeList changes = new ChangeList(this);
   public final ChangeTurns turns;
   public final Receivers receivers;
+  public final DroppedItems dropped = new DroppedItems(this);
 
   /** The paths of steps that were held, some of which may have resumed. */
   private final SortedSet<String> mayBeHeld = new TreeSet<>();
@@ -94,7 +95,22 @@ public final class Run extends Outbox {
   }
 
   public StepMemory step(Node node) {
-    return memory.steps.computeIfAbsent(node.path, _ -> new StepMemory());
+    if (node.memory.isEmpty()) {
+      node.memory = Optional.of(memory.steps.computeIfAbsent(node.path, _ -> new StepMemory()));
+    }
+    return node.memory.get();
+  }
+
+  /** Removes the state of a step and of the steps inside it, so that they can run afresh. */
+  public void forget(Node node) {
+    List<String> paths =
+        memory.steps.keySet().stream()
+            .filter(it -> it.equals(node.path) || it.startsWith(node.path + "/"))
+            .toList();
+    for (String path : paths) {
+      memory.steps.remove(path);
+      tree.find(path).ifPresent(it -> it.memory = Optional.empty());
+    }
   }
 
   void hold(Node node, Hold hold) {
@@ -279,7 +295,22 @@ public final class Run extends Outbox {
   public void settle(Node node, StepState state, Text detail) {
     StepMemory step = step(node);
     step.end(state, cut(detail, DETAIL_CHARACTERS), now);
+    noteProgress(node, step);
     dropLateTimer(step);
+  }
+
+  /** Work that has ended without a responder keeps the approval of a rollout alive. */
+  private void noteProgress(Node node, StepMemory step) {
+    boolean works =
+        node.step instanceof Step.Action
+            || node.step instanceof Step.Wait
+            || node.step instanceof Step.Run;
+    if (works && step.holds.count() == 0) {
+      node.gatekeeper()
+          .map(it -> memory.gates.get(it.path))
+          .ifPresent(
+              gate -> step.time.started().ifPresent(since -> gate.workedBetween(since, now)));
+    }
   }
 
   private void dropLateTimer(StepMemory step) {

@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.runbook.definition.OnTimeout;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Until;
 import dev.tasuki.runs.view.RunState;
@@ -85,7 +86,10 @@ public final class StepEnds {
         withLastSaid(because.isEmpty() ? late : Text.join(": ", late, because), run.step(node));
     // If there was no response at all, the read has failed; the `until` has not timed out.
     if (until.isPresent() && !node.aside() && run.step(node).result.output().isPresent()) {
-      switch (until.get().onTimeout()) {
+      OnTimeout written = until.get().onTimeout();
+      switch (written == OnTimeout.CONTINUE || run.dropped.tolerates(node)
+          ? OnTimeout.CONTINUE
+          : written) {
         case HOLD -> hold(node, Hold.Kind.STEP, RunbookError.STEP_LATE, why, false);
         case CONTINUE -> run.over(node, StepState.TIMED_OUT, why);
         case UNDO -> {
@@ -128,8 +132,7 @@ public final class StepEnds {
       run.over(node, state, coded);
       return;
     }
-    OnFailure then = node.step.head().onFailure();
-    switch (then) {
+    switch (state == StepState.UNKNOWN ? node.step.head().onFailure() : afterFailure(node)) {
       case HOLD -> hold(node, Hold.Kind.STEP, code, why, false);
       case CONTINUE -> run.over(node, state, coded);
       case UNDO -> {
@@ -137,6 +140,16 @@ public final class StepEnds {
         run.end(RunState.FAILED, Text.join(": ", run.templates.label(node), coded), true);
       }
     }
+  }
+
+  /**
+   * What follows a certain failure: the step's {@code on-failure}, unless its loop tolerates it.
+   */
+  public OnFailure afterFailure(Node node) {
+    OnFailure written = node.step.head().onFailure();
+    return written == OnFailure.CONTINUE || run.dropped.tolerates(node)
+        ? OnFailure.CONTINUE
+        : written;
   }
 
   public void rest(Node node, Purpose purpose, Duration pause, String summary) {

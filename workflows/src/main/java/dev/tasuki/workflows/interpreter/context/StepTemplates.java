@@ -52,6 +52,17 @@ public final class StepTemplates {
         run.step(item.parent.orElseThrow()).loop.items().orElseThrow().get(item.part));
   }
 
+  /** The same, or the item's path if it has no name. */
+  public String nameOrPath(Node item) {
+    String name = itemName(item);
+    return name.isBlank() ? item.path : Run.cut(name, 80);
+  }
+
+  /** The step's title, or else its id. */
+  public String shortLabel(Node node) {
+    return node.step.head().title().isPresent() ? label(node) : node.step.name();
+  }
+
   /** The step in a few words: its title, or its name and what it works on. */
   public String label(Node node) {
     Optional<Template> title = node.step.head().title();

@@ -163,6 +163,12 @@ public final class StepTree {
     return Optional.ofNullable(byPath.get(path));
   }
 
+  /** The step at this path, or the loop whose unknown item the path names with a star. */
+  public Node nearest(String path) {
+    int star = path.indexOf(".*/");
+    return node(star < 0 ? path : path.substring(0, star));
+  }
+
   public boolean changes(Node node) {
     return node.step instanceof Step.Action && risk(node).changes();
   }

@@ -2,8 +2,10 @@ package dev.tasuki.workflows.interpreter.gates;
 
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.SharedCall;
 import dev.tasuki.protocol.approval.ApprovalRequest;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateRequest;
@@ -11,6 +13,7 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.AlteredInputs;
 import dev.tasuki.workflows.interpreter.context.Node;
@@ -32,10 +35,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Prepares the approval requests of gates, opens them and closes them. */
 final class ApprovalRequests {
+  private static final int MOST_MEGABYTES = 4;
+
   private final Run run;
   private final Guards guards;
   private final Approvals approvals;
@@ -147,12 +153,19 @@ final class ApprovalRequests {
         new LoopLengths(run).check(approvals.inside(node));
       }
       gate.ask = Run.cut(run.templates.text(node, node.gate().orElseThrow().ask()), 1000);
+      long characters = 0;
       for (Node covered : approvals.covered(node)) {
         Step.Action action = covered.action();
         Risk own = run.tree.risk(covered);
         risk = own.atLeast(risk) ? own : risk;
         Optional<GateMemory.Part> running = running(covered, before);
         gate.parts.add(running.orElseGet(() -> approvals.plan(node, covered, action)));
+        characters += computedSize(gate.parts.getLast(), action);
+        if (characters > MOST_MEGABYTES * 1_000_000L
+            && run.memory.follows(RuleChange.GATE_REFUSES_TOO_MUCH)) {
+          throw new RunbookException(
+              RunbookError.VALUE_OUT_OF_BOUNDS, Text.of("gate.too-large", MOST_MEGABYTES));
+        }
       }
     } catch (RunbookException e) {
       gate.state = GateMemory.State.CLOSED;
@@ -182,6 +195,15 @@ final class ApprovalRequests {
             node.gate().orElseThrow().approvers(),
             run.start.body().occasion().flatMap(Occasion::severity)),
         "who may pass the gate of " + run.templates.label(node));
+  }
+
+  /** Every call of the step carries its values, apart from the code of a script. */
+  private static int computedSize(GateMemory.Part part, Step.Action action) {
+    SortedMap<String, Object> values = new TreeMap<>(part.input());
+    if (ScriptRules.applyTo(action.action())) {
+      SharedCall.CODE.forEach(values::remove);
+    }
+    return Json.write(values).length();
   }
 
   /** Holds the refused action if a responder can override its inputs, and otherwise the gate. */
@@ -345,6 +367,7 @@ final class ApprovalRequests {
     gate.revision++;
     gate.state = GateMemory.State.OPEN;
     gate.opened = Optional.of(run.now);
+    gate.window = approvals.window(node);
     List<Text> sentences =
         Stream.concat(
                 Stream.of(Text.of("approval.request-fact", gate.ask)), run.alertOver().stream())

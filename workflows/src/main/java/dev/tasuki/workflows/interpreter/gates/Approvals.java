@@ -1,17 +1,22 @@
 package dev.tasuki.workflows.interpreter.gates;
 
+import com.google.common.collect.Comparators;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.script.ScriptRules;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.approval.ApprovalRequest;
 import dev.tasuki.protocol.approval.FactChange;
+import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateStep;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.script.WrittenScript;
 import dev.tasuki.runs.view.asked.ShownScript;
+import dev.tasuki.runs.view.parts.ApprovalWindow;
 import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.LoopItems;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
@@ -30,6 +35,11 @@ import java.util.TreeMap;
 
 /** Computes what an approval covers, and whether that still matches what would run. */
 final class Approvals {
+  /** Workers refuse an approval after a day, so the run asks again before then. */
+  private static final Duration LONGEST = Duration.ofHours(23);
+
+  private static final int SHOWN = 200;
+
   private final Run run;
   private final StepsAhead ahead;
   private final CoveredCleanup asides;
@@ -194,8 +204,20 @@ final class Approvals {
   private static List<String> lines(String path, List<SortedMap<String, ?>> values) {
     return values.stream()
         .flatMap(named -> named.entrySet().stream())
-        .map(one -> path + " " + one.getKey() + " = " + Run.cut(Json.write(one.getValue()), 200))
+        .map(
+            one ->
+                path
+                    + " "
+                    + one.getKey()
+                    + " = "
+                    + Run.cut(Json.write(beginning(one.getValue())), SHOWN))
         .toList();
+  }
+
+  private static Object beginning(Object value) {
+    return value instanceof String text && text.length() > 2 * SHOWN
+        ? text.substring(0, 2 * SHOWN)
+        : value;
   }
 
   /** Lists how the step now differs from what was approved; empty if the approval covers it. */
@@ -237,15 +259,53 @@ final class Approvals {
   /** Returns a message if the approval is too old for a first attempt. */
   Optional<Text> tooOld(Node node) {
     GateMemory gate = run.gate(node);
-    Duration valid = gate.policy.orElseThrow().validFor();
-    if (node.step instanceof Step.Composite group && group.timeout().isPresent()) {
-      Duration timeout = run.templates.duration(node, group.timeout().get());
-      valid = timeout.compareTo(valid) > 0 ? timeout : valid;
-    }
-    Instant until = gate.passed.orElseThrow().plus(valid);
+    Instant until =
+        gate.window.isPresent()
+            ? gate.rolloutLapses()
+            : gate.passed.orElseThrow().plus(validFor(node));
     return run.now.isAfter(until)
         ? Optional.of(Text.of("approval.lapsed", until))
         : Optional.empty();
+  }
+
+  /** The policy's time, or the timeout of the gate's group if that is longer. */
+  private Duration validFor(Node node) {
+    Duration valid = run.gate(node).policy.orElseThrow().validFor();
+    if (node.step instanceof Step.Composite group && group.timeout().isPresent()) {
+      valid = Comparators.max(valid, run.templates.duration(node, group.timeout().get()));
+    }
+    return run.memory.follows(RuleChange.ROLLOUT_KEEPS_ITS_APPROVAL)
+        ? Comparators.min(valid, longest(node))
+        : valid;
+  }
+
+  private Duration longest(Node node) {
+    GatePolicy policy = run.gate(node).policy.orElseThrow();
+    return Comparators.min(
+        LONGEST, Comparators.max(policy.validFor(), policy.rolloutLimit().orElse(LONGEST)));
+  }
+
+  /** Present if the request covers a long loop or waves, and the policy allows those more time. */
+  Optional<ApprovalWindow> window(Node node) {
+    boolean rollout =
+        run.memory.follows(RuleChange.ROLLOUT_KEEPS_ITS_APPROVAL)
+            && run.gate(node).parts.stream()
+                .flatMap(part -> run.tree.node(part.path()).items().stream())
+                .map(item -> item.around().orElseThrow())
+                .anyMatch(
+                    loop ->
+                        loop.inside(node)
+                            && (LoopItems.areMany(loop)
+                                || !((Step.Loop) loop.step).waves().isEmpty()));
+    try {
+      return Optional.of(node)
+          .filter(_ -> rollout)
+          .map(it -> new ApprovalWindow(longest(it), validFor(it)))
+          .filter(it -> it.longest().compareTo(it.standstill()) > 0);
+    } catch (RunbookException e) {
+      // The group reports the error in its timeout when it begins.
+      return Optional.empty();
+    }
   }
 
   private static List<Text> compare(
@@ -253,6 +313,7 @@ final class Approvals {
     SequencedSet<String> names = new LinkedHashSet<>(then.keySet());
     names.addAll(now.keySet());
     List<Text> differences = new ArrayList<>();
+    names.removeIf(name -> then.get(name) instanceof String text && text.equals(now.get(name)));
     for (String name : names) {
       String before = then.containsKey(name) ? Json.write(then.get(name)) : "absent";
       String after = now.containsKey(name) ? Json.write(now.get(name)) : "absent";

@@ -22,8 +22,10 @@ import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Validates and counts approvers' decisions. */
 final class GateDecisions {
@@ -118,7 +120,7 @@ final class GateDecisions {
   }
 
   private RunbookException changed(DecisionRecord decision, GateMemory gate) {
-    List<String> now = gate.asked.getOrDefault(gate.revision, List.of());
+    Set<String> now = new LinkedHashSet<>(gate.asked.getOrDefault(gate.revision, List.of()));
     // Revisions that cover the same changes have the same digest.
     Integer shown =
         gate.digests.entrySet().stream()
@@ -126,7 +128,7 @@ final class GateDecisions {
             .map(e -> e.getKey())
             .reduce((one, later) -> one == decision.revision() ? one : later)
             .orElse(decision.revision());
-    List<String> then = gate.asked.getOrDefault(shown, List.of());
+    Set<String> then = new LinkedHashSet<>(gate.asked.getOrDefault(shown, List.of()));
     List<Text> differing = new ArrayList<>();
     then.stream()
         .filter(l -> !now.contains(l))

@@ -180,6 +180,7 @@ public final class Gatekeeper {
             .map(it -> it.cut(LONGEST_EFFECT))
             .toList());
     step.tries.approve(new Try.Approval(gate.path, run.gate(gate).revision));
+    run.gate(gate).workedBetween(run.now, run.now);
   }
 
   /**

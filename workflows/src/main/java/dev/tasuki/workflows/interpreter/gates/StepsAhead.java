@@ -1,14 +1,18 @@
 package dev.tasuki.workflows.interpreter.gates;
 
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.expression.Reference;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Frame;
 import dev.tasuki.workflows.interpreter.context.LoopItems;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +20,9 @@ import java.util.SortedSet;
 
 /** Predicts, for an approval request, which steps will run and which of their inputs are known. */
 final class StepsAhead {
+  /** Under one gate, with the gate's own step. */
+  private static final int MOST_STEPS = 10_001;
+
   private final Run run;
 
   StepsAhead(Run run) {
@@ -68,6 +75,10 @@ final class StepsAhead {
       return;
     }
     all.add(node);
+    if (all.size() > MOST_STEPS && run.memory.follows(RuleChange.GATE_REFUSES_TOO_MUCH)) {
+      throw new RunbookException(
+          RunbookError.VALUE_OUT_OF_BOUNDS, Text.of("gate.too-many-steps", MOST_STEPS - 1));
+    }
     if (node.step instanceof Step.Loop loop
         && !run.step(node).inside.entered()
         && waitsFor(gate, node, loop.in()).isEmpty()) {

@@ -84,10 +84,7 @@ public final class Guards {
 
   void forget(Node node) {
     for (Node guard : run.tree.guards(node)) {
-      run.memory
-          .steps
-          .keySet()
-          .removeIf(p -> p.equals(guard.path) || p.startsWith(guard.path + "/"));
+      run.forget(guard);
     }
   }
 

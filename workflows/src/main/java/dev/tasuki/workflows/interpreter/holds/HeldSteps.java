@@ -17,6 +17,7 @@ import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.WayPreview;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.attempts.Attempts;
@@ -30,9 +31,12 @@ import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.undo.Unwinder;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Validates and carries out responders' commands for held steps. */
 public final class HeldSteps {
@@ -45,6 +49,7 @@ public final class HeldSteps {
   private final Retries retries;
   private final DoneByHand byHand;
   private final Closing closing;
+  private final ItemCommands items;
 
   public HeldSteps(Run run, Gatekeeper gates, Attempts attempts, Unwinder unwinder) {
     this.run = run;
@@ -54,6 +59,7 @@ public final class HeldSteps {
     this.retries = new Retries(run, heldInputs, gates, attempts, unwinder);
     this.byHand = new DoneByHand(run, heldInputs, unwinder);
     this.closing = new Closing(run);
+    this.items = new ItemCommands(run, attempts, retries);
   }
 
   /** Validates a command, without side effects. */
@@ -73,7 +79,7 @@ public final class HeldSteps {
     if (!(abort && command.step().isEmpty()) && !asksAgain(command)) {
       checkHeld(command);
     }
-    if (command.wayOn() != WayOn.RETRY && command.reason().isBlank()) {
+    if (!command.wayOn().retries() && command.reason().isBlank()) {
       throw new RunbookException(
           RunbookError.REASON_MISSING, Text.of("refused.why", command.wayOn().word()));
     }
@@ -121,6 +127,8 @@ public final class HeldSteps {
     }
     if (command.wayOn() == WayOn.CLOSE) {
       closing.check();
+    } else if (command.wayOn() == WayOn.SKIP_ITEM || command.wayOn() == WayOn.RETRY_FAILED) {
+      checkFailedItem(command);
     } else if (!hold.get().ways().contains(command.wayOn())) {
       throw new RunbookException(
           RunbookError.NOT_HELD,
@@ -134,7 +142,9 @@ public final class HeldSteps {
       checkPass(command, run.step(run.tree.node(command.step())));
     }
     boolean passesOver =
-        command.wayOn() == WayOn.SKIP || (command.wayOn() == WayOn.DONE && !hold.get().unknown());
+        command.wayOn() == WayOn.SKIP
+            || command.wayOn() == WayOn.SKIP_ITEM
+            || (command.wayOn() == WayOn.DONE && !hold.get().unknown());
     if (passesOver && verifies(command.step())) {
       boolean approver =
           run.memory.gates.values().stream()
@@ -150,13 +160,24 @@ public final class HeldSteps {
     switch (command.wayOn()) {
       case RETRY -> retries.check(node, hold.get(), command);
       case DONE -> byHand.check(node, hold.get(), command);
-      case SKIP, UNDO, ABORT, PASS, CLOSE -> {
+      case SKIP, UNDO, ABORT, PASS, CLOSE, SKIP_ITEM, RETRY_FAILED -> {
         if (!command.fields().isEmpty()) {
           throw new RunbookException(
               RunbookError.PARAMETER_INVALID,
               Text.of("order.fields-not-taken", command.wayOn().word(), command.fields().keySet()));
         }
       }
+    }
+  }
+
+  private void checkFailedItem(CommandRecord command) {
+    Node node = run.tree.node(command.step());
+    if (!(command.wayOn() == WayOn.SKIP_ITEM
+        ? items.mayBeSkipped(node)
+        : items.mayBeRetried(node))) {
+      throw new RunbookException(
+          RunbookError.NOT_HELD,
+          Text.of("items.not-failed", command.step(), command.wayOn().word()));
     }
   }
 
@@ -214,7 +235,8 @@ public final class HeldSteps {
 
   private Text heldSteps() {
     return ValueText.paths(
-        run.memory.steps, step -> step.holds.current().isPresent(), Text.of("steps.none-held"));
+            run.memory.steps, step -> step.holds.current().isPresent(), Text.of("steps.none-held"))
+        .cut(500);
   }
 
   public void carryOut(Signed<CommandRecord> order) {
@@ -236,6 +258,8 @@ public final class HeldSteps {
           case UNDO -> undo(command);
           case ABORT -> abort(command);
           case CLOSE -> closing.carryOut(command);
+          case SKIP_ITEM -> items.skip(run.tree.node(command.step()), command);
+          case RETRY_FAILED -> items.retry(run.tree.node(command.step()));
           case PASS -> pass(run.tree.node(command.step()), order);
         };
     run.clicks.count(command.clickId(), command.person(), answer);
@@ -310,13 +334,25 @@ public final class HeldSteps {
     return staying == 0 ? Text.of(ifComplete) : Text.of("result.will-remain", staying);
   }
 
-  public List<HeldStep> shown() {
-    List<HeldStep> held = new ArrayList<>();
-    run.holds().forEach((path, hold) -> held.add(held(run.tree.node(path), hold)));
-    return held;
+  /** The held steps that are wanted, in the order of their paths. */
+  public List<HeldStep> shown(Predicate<Node> wanted) {
+    List<Node> nodes = run.holds().keySet().stream().map(run.tree::node).filter(wanted).toList();
+    Set<Node> latest = nodes.isEmpty() ? Collections.emptySet() : offeringRetryOfAll();
+    return nodes.stream()
+        .map(it -> held(it, run.step(it).holds.current().orElseThrow(), latest.contains(it)))
+        .toList();
   }
 
-  private HeldStep held(Node node, Hold hold) {
+  /** As {@link ItemCommands#offeringRetryOfAll}. */
+  public Set<Node> offeringRetryOfAll() {
+    return items.offeringRetryOfAll();
+  }
+
+  private static WayPreview preview(WayOn way, Text says) {
+    return new WayPreview(way.word(), says.english(), says);
+  }
+
+  private HeldStep held(Node node, Hold hold, boolean retriesAll) {
     boolean action = node.step instanceof Step.Action;
     Optional<Text> warned =
         new RetryPreviews(run, attempts)
@@ -331,6 +367,15 @@ public final class HeldSteps {
     List<WayOn> ways = new ArrayList<>(hold.ways());
     if (endsWithoutRollback() && run.memory.follows(RuleChange.RESULT_COMES_FROM_THE_CHANGES)) {
       ways.remove(WayOn.UNDO);
+    }
+    List<WayPreview> previews = new ArrayList<>();
+    if (items.mayBeSkipped(node)) {
+      ways.add(Math.max(ways.indexOf(WayOn.RETRY), ways.indexOf(WayOn.SKIP)) + 1, WayOn.SKIP_ITEM);
+      previews.add(preview(WayOn.SKIP_ITEM, items.previewOfSkip(node)));
+    }
+    if (retriesAll) {
+      ways.addFirst(WayOn.RETRY_FAILED);
+      previews.add(preview(WayOn.RETRY_FAILED, items.previewOfRetry(node)));
     }
     if (closing.advised()) {
       ways.addFirst(WayOn.CLOSE);
@@ -351,6 +396,7 @@ public final class HeldSteps {
         why.orElse(hold.whyText()),
         ways.contains(WayOn.RETRY)
             ? Optional.of(new RetryPreviews(run, attempts).of(node, hold))
-            : Optional.empty());
+            : Optional.empty(),
+        previews);
   }
 }

@@ -84,9 +84,7 @@ final class Retries {
   Text carryOut(Node node, Signed<CommandRecord> order) {
     StepMemory step = run.step(node);
     Hold hold = step.holds.current().orElseThrow();
-    step.holds.close();
-    step.say(Text.EMPTY);
-    step.showRunning();
+    resume(step);
     if (hold.kind() == Hold.Kind.UNDO_VALUES) {
       run.undoValues.supplied(node, order.body().fields());
       noteInputs(node, order.body());
@@ -104,6 +102,20 @@ final class Retries {
     }
     again(node, step, hold);
     return Text.of("answer.again");
+  }
+
+  /** Retries a failed step with the inputs that it had. */
+  void again(Node node) {
+    StepMemory step = run.step(node);
+    Hold hold = step.holds.current().orElseThrow();
+    resume(step);
+    again(node, step, hold);
+  }
+
+  private static void resume(StepMemory step) {
+    step.holds.close();
+    step.say(Text.EMPTY);
+    step.showRunning();
   }
 
   private void changed(Node node, StepMemory step, Signed<CommandRecord> order) {
@@ -175,7 +187,7 @@ final class Retries {
     return run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)
         ? node.outwards().stream()
             .flatMap(it -> it.lastly.stream())
-            .flatMap(RetryPreviews::withInner)
+            .flatMap(it -> it.withInner().stream())
         : Stream.empty();
   }
 

@@ -44,7 +44,7 @@ record RetryPreviews(Run run, Attempts attempts) {
           run.holds().entrySet().stream()
               .filter(it -> it.getValue().kind() == Hold.Kind.RESET)
               .map(it -> run.tree.node(it.getKey()));
-      case GATE, GROUP -> withInner(node).filter(it -> !run.step(it).over());
+      case GATE, GROUP -> node.withInner().stream().filter(it -> !run.step(it).over());
       case DEBT -> unfinished(node);
       case STEP -> hold.code() == RunbookError.EVIDENCE_LOST ? Stream.empty() : restarted(node);
     };
@@ -90,9 +90,5 @@ record RetryPreviews(Run run, Attempts attempts) {
             .filter(it -> it.step instanceof Step.Action && run.step(it).over())
             .max(Comparator.comparingInt(Node::order))
         : Optional.empty();
-  }
-
-  static Stream<Node> withInner(Node node) {
-    return Stream.concat(Stream.of(node), node.children.stream().flatMap(RetryPreviews::withInner));
   }
 }

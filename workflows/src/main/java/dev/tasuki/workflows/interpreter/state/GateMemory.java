@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.interpreter.state;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.google.common.collect.Comparators;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.protocol.approval.ApprovalRequest;
 import dev.tasuki.protocol.approval.DigestTree;
@@ -12,6 +13,7 @@ import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.view.parts.ApprovalWindow;
 import dev.tasuki.runs.view.parts.CleanupStep;
 import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.ExcludedApprover;
@@ -114,6 +116,13 @@ public final class GateMemory {
   public Optional<Instant> expires = Optional.empty();
   public Optional<Instant> passed = Optional.empty();
   public Optional<String> timer = Optional.empty();
+
+  /** Present if the request is that of a rollout. */
+  public Optional<ApprovalWindow> window = Optional.empty();
+
+  /** Until when the run has worked under the approval of a rollout, without a long standstill. */
+  private Optional<Instant> worked = Optional.empty();
+
   public int reminders;
 
   /** Whether the first deadline has passed, and the escalation groups were paged. */
@@ -148,6 +157,20 @@ public final class GateMemory {
       String at,
       SortedMap<String, Object> input,
       SortedMap<String, String> deferred) {}
+
+  /** Notes work under the current approval. It does not revive one that had lapsed before. */
+  public void workedBetween(Instant from, Instant to) {
+    if (window.isPresent() && passed.isPresent() && !from.isAfter(rolloutLapses())) {
+      worked = Optional.of(to);
+    }
+  }
+
+  /** When the approval of a rollout lapses, unless the run works before then. */
+  public Instant rolloutLapses() {
+    Instant last = Comparators.max(passed.orElseThrow(), worked.orElse(Instant.MIN));
+    return Comparators.min(
+        last.plus(window.orElseThrow().standstill()), passed.get().plus(window.get().longest()));
+  }
 
   /** Records that the current revision has passed. */
   public void pass() {
@@ -241,7 +264,9 @@ public final class GateMemory {
         cleanups,
         excluded,
         missing(),
-        differences());
+        differences(),
+        List.of(),
+        window);
   }
 
   public boolean asking() {

@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.interpreter.state;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,17 @@ public final class LoopMemory {
   private Optional<List<Object>> items = Optional.empty();
   private int badItems;
   private boolean parked;
+  private int tolerated;
+  private Optional<Dropped> dropped = Optional.empty();
+
+  /** Why the remaining steps of an item are left out. */
+  public enum Dropped {
+    /** One of its steps has failed, and the loop tolerates that. */
+    @JsonProperty("tolerated")
+    TOLERATED,
+    @JsonProperty("skipped")
+    SKIPPED
+  }
 
   /** The items in their stored form; absent until the list has been evaluated. */
   public Optional<List<Object>> items() {
@@ -40,5 +52,22 @@ public final class LoopMemory {
 
   public void park(boolean withoutTurn) {
     parked = withoutTurn;
+  }
+
+  /** How many failed items the loop has tolerated. */
+  public int tolerated() {
+    return tolerated;
+  }
+
+  public void tolerateOne() {
+    tolerated++;
+  }
+
+  public Optional<Dropped> dropped() {
+    return dropped;
+  }
+
+  public void drop(Dropped why) {
+    dropped = Optional.of(why);
   }
 }

@@ -120,7 +120,21 @@ public enum RuleChange {
   /** Before, a run gave up a lock that it held if the call that had requested it failed later. */
   GRANTED_LOCK_SURVIVES_ITS_REQUEST(10),
   /** Before, a script that was confirmed by hand and then retried kept its files at its place. */
-  RESTART_RELEASES_THE_LAST_EXECUTION(10);
+  RESTART_RELEASES_THE_LAST_EXECUTION(10),
+  /** Announcements and the Web UI get a folded view, and a large state is carried packed. */
+  LONG_LOOPS_ARE_FOLDED(10),
+  /** The calls of many loop items share activities, and leave long scripts out. */
+  ITEMS_SHARE_CALLS(10),
+  /** A responder can skip a whole item, and retry all failed items. */
+  ITEMS_TAKE_COMMANDS(10),
+  /** The approval of a long loop lasts while the run keeps working, and at most 23 hours. */
+  ROLLOUT_KEEPS_ITS_APPROVAL(10),
+  /** Before, a request with too many steps or values was prepared for ever. */
+  GATE_REFUSES_TOO_MUCH(10),
+  /**
+   * Before, a step whose request could not be prepared stayed held until the cleanups had ended.
+   */
+  ENDING_DROPS_IDLE_HOLDS(10);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;

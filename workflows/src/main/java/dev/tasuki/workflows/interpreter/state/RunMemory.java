@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.interpreter.state;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.runs.finding.RunFinding;
@@ -261,5 +262,20 @@ public final class RunMemory {
     memory.steps.computeIfAbsent("", _ -> new StepMemory()).inputs.markAltered(parameters);
     memory.hasAltered = true;
     return memory;
+  }
+
+  /** Whether it holds more than a few items of a loop, and the run's rules allow packing. */
+  @JsonIgnore
+  public boolean isCarriedPacked() {
+    return follows(RuleChange.LONG_LOOPS_ARE_FOLDED)
+        && steps.values().stream()
+            .anyMatch(it -> it.loop.items().filter(items -> items.size() > 2).isPresent());
+  }
+
+  /** An empty memory under the same rules. */
+  public RunMemory onlyRules() {
+    RunMemory rules = new RunMemory();
+    rules.semantics = semantics;
+    return rules;
   }
 }

@@ -7,6 +7,7 @@ import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.state.LoopMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -77,7 +78,11 @@ record MissedSteps(Run run) {
   private boolean isMissed(Node node) {
     StepMemory step = run.step(node);
     if (step.holds.skippedBy().isPresent() && step.state() == StepState.SKIPPED) {
-      return !run.facts(node).onlyNotifies();
+      return !(node.step instanceof Step.Action && run.facts(node).onlyNotifies())
+          || run.dropped.around(node).isPresent();
+    }
+    if (step.loop.dropped().equals(Optional.of(LoopMemory.Dropped.TOLERATED))) {
+      return true;
     }
     if (step.child.incomplete()) {
       return true;

@@ -14,6 +14,7 @@ import dev.tasuki.runs.view.ShownSteps;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.loop.LoopCard;
 import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.runs.view.parts.StoredEvidence;
 import dev.tasuki.runs.view.run.ChangeLine;
@@ -84,6 +85,7 @@ public final class RunMarkdown {
     }
     List<FindingRows.Row> finding = FindingRows.of(view, language);
     finding.forEach(row -> finding(row, text));
+    LoopCard.of(view, language, this::local).forEach(loop -> loop(loop, text));
     changed(excerpt, card, text);
     boolean told = !finding.isEmpty() && FindingCard.tellsResult(view);
     if (!told
@@ -129,6 +131,16 @@ public final class RunMarkdown {
     text.append('\n');
   }
 
+  private static void loop(LoopCard loop, StringBuilder text) {
+    text.append("**")
+        .append(escape(loop.title()))
+        .append(":** ")
+        .append(escape(loop.counts()))
+        .append("\n\n");
+    loop.rows().forEach(row -> text.append("- ").append(escape(row.plain())).append('\n'));
+    text.append('\n');
+  }
+
   /** Truncates the status of a running step, which may contain a long expression. */
   private static String now(RunView view, RunCard card) {
     return view.state() == RunState.RUNNING ? Run.cut(card.now(), NOW) : card.now();
@@ -136,7 +148,8 @@ public final class RunMarkdown {
 
   private void changed(RunExcerpt excerpt, RunCard card, StringBuilder text) {
     text.append(Text.of("temporal-ui.run.changed").in(language)).append(' ');
-    if (card.changes().isEmpty() && !excerpt.earlierChanges()) {
+    int folded = excerpt.view().changeCount() - card.changes().size();
+    if (excerpt.view().changeCount() == 0 && !excerpt.earlierChanges()) {
       text.append(Text.of("temporal-ui.run.changed.nothing").in(language)).append("\n\n");
       return;
     }
@@ -151,6 +164,11 @@ public final class RunMarkdown {
       String stress = change.alarming() ? "**" : "";
       change.remarks().forEach(it -> text.append(" · ").append(stress + escape(it) + stress));
       text.append('\n');
+    }
+    if (folded > 0) {
+      text.append("- ")
+          .append(Text.of("view.items.more-changes", folded).in(language))
+          .append('\n');
     }
     text.append('\n');
   }

@@ -2,14 +2,19 @@ package dev.tasuki.workflows.interpreter.views;
 
 import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.record.Mode;
+import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.FixOrigin;
 import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.signed.Rerun;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.loop.ItemSelection;
+import dev.tasuki.runs.view.loop.LeftOut;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
@@ -23,6 +28,7 @@ import dev.tasuki.runs.view.parts.UnavailableFix;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.values.type.Values;
+import dev.tasuki.workflows.interpreter.context.ChangeList;
 import dev.tasuki.workflows.interpreter.context.LeftOpenWarnings;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
@@ -34,6 +40,7 @@ import dev.tasuki.workflows.interpreter.holds.HeldSteps;
 import dev.tasuki.workflows.interpreter.state.FormMemory;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
@@ -41,6 +48,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Builds the views of a run from its memory. */
 public final class RunViews {
@@ -51,7 +59,8 @@ public final class RunViews {
           .thenComparing(node -> node.path);
 
   private final Run run;
-  private final Gatekeeper gates;
+  private final RequestViews requests;
+  private final LoopViews loops;
   private final Forms forms;
   private final HeldSteps heldSteps;
   private final StepViews steps;
@@ -59,7 +68,8 @@ public final class RunViews {
 
   public RunViews(Run run, Gatekeeper gates, Forms forms, HeldSteps heldSteps) {
     this.run = run;
-    this.gates = gates;
+    this.requests = new RequestViews(run, gates);
+    this.loops = new LoopViews(run);
     this.forms = forms;
     this.heldSteps = heldSteps;
     this.steps = new StepViews(run);
@@ -129,35 +139,164 @@ public final class RunViews {
     }
   }
 
-  private Open open() {
-    return new Open(heldSteps.shown(), gates.shown(), forms.shown());
+  private Open open(List<RequestViews.Whole> asked, Fold fold, List<Node> focus) {
+    return new Open(
+        heldSteps.shown(fold::shows),
+        asked.stream().map(it -> requests.shown(it, fold, focus)).toList(),
+        forms.shown());
   }
 
   public OpenItems openItems() {
-    return items(open());
+    return items(open(requests.open(), Fold.none(run), List.of()));
+  }
+
+  /**
+   * The open requests and holds that the caller has not seen yet, with every step.
+   *
+   * @param isNew takes a word, a path and a revision
+   */
+  public OpenItems unseen(Predicate<String> isNew) {
+    List<OpenApproval> approvals = new ArrayList<>();
+    run.memory.gates.forEach(
+        (path, gate) -> {
+          if (gate.state == GateMemory.State.OPEN
+              && isNew.test("question " + path + " " + gate.revision)) {
+            requests.open().stream()
+                .filter(it -> it.request().gate().equals(path))
+                .forEach(it -> approvals.add(requests.shown(it, Fold.none(run), List.of())));
+          }
+        });
+    List<HeldStep> held =
+        heldSteps.shown(it -> isNew.test("hold " + it.path + " " + run.step(it).holds.count()));
+    List<OpenForm> asked =
+        forms.shown().stream()
+            .filter(it -> isNew.test("form " + it.path() + " " + it.revision()))
+            .toList();
+    return new OpenItems(approvals, held, asked, List.of());
+  }
+
+  public Rerun failedItems() {
+    return new FailedItems(run).find();
   }
 
   private OpenItems items(Open open) {
     return new OpenItems(open.approvalRequests(), open.holds(), open.forms(), locks());
   }
 
-  public RunView view() {
-    return AnswerViews.addTo(view(open(), changes.of(run.changes.all()), steps.all()), run.memory);
+  /** The view with every item of every loop. */
+  public RunView view(ItemSelection selection) {
+    return view(requests.open(), Fold.none(run), List.of(), selection);
   }
 
-  /** Builds a partial view, at a cost that does not grow with the run. */
+  /** The view with only some items of each long loop; empty if the selection names no item. */
+  public Optional<RunView> folded(ItemSelection selection) {
+    List<RequestViews.Whole> asked = requests.open();
+    if (selection.item().isEmpty()) {
+      return Optional.of(view(asked, summary(asked), List.of(), selection));
+    }
+    return run.tree
+        .find(selection.item())
+        .or(
+            () ->
+                run.tree.body().stream()
+                    .filter(it -> it.item() && run.templates.itemName(it).equals(selection.item()))
+                    .findFirst())
+        .map(
+            focus ->
+                view(
+                    asked,
+                    focus.outwards().stream().anyMatch(Node::item)
+                        ? Fold.around(run, List.of(focus), true)
+                        : summary(asked),
+                    focus.outwards(),
+                    selection));
+  }
+
+  /**
+   * Shows the items that need attention, and those of the latest change and of the current work.
+   */
+  private Fold summary(List<RequestViews.Whole> asked) {
+    List<Node> wanted = new ArrayList<>(Fold.needingAttention(run, heldSteps.offeringRetryOfAll()));
+    wanted.addAll(RequestViews.samples(asked));
+    if (asked.isEmpty() && run.holds().isEmpty()) {
+      active().ifPresent(wanted::add);
+    }
+    return Fold.around(run, wanted, true);
+  }
+
+  private RunView view(
+      List<RequestViews.Whole> asked, Fold fold, List<Node> focus, ItemSelection selection) {
+    Open open = open(asked, fold, focus);
+    List<ChangeList.ChangedStep> shown =
+        run.changes.all().stream().filter(it -> fold.shows(it.node())).toList();
+    RunView view = view(open, changes.of(shown), steps.all(fold));
+    return AnswerViews.addTo(withLoops(view, asked, fold, selection), run.memory);
+  }
+
+  private RunView withLoops(
+      RunView view, List<RequestViews.Whole> asked, Fold fold, ItemSelection selection) {
+    if (fold.loops.isEmpty()) {
+      return view;
+    }
+    ItemStates states = new ItemStates(run);
+    return view.withLoops(
+        fold.loops.stream()
+            .map(
+                loop ->
+                    loops.of(
+                        loop, states, selection, item -> RequestViews.particulars(asked, item)))
+            .toList(),
+        Optional.of(fold).filter(Fold::hidesAny).map(_ -> leftOut(view, asked, fold)));
+  }
+
+  private LeftOut leftOut(RunView view, List<RequestViews.Whole> asked, Fold fold) {
+    List<ChangeList.ChangedStep> hidden =
+        run.changes.all().stream().filter(it -> !fold.shows(it.node())).toList();
+    int undone = (int) hidden.stream().filter(it -> it.undo() == UndoState.UNDONE).count();
+    int undoable =
+        (int)
+            hidden.stream()
+                .filter(
+                    it ->
+                        (it.undo() == UndoState.REGISTERED || it.undo() == UndoState.RUNNING)
+                            && !(it.node().step instanceof Step.Run))
+                .count();
+    int covered =
+        asked.stream().mapToInt(RequestViews.Whole::size).sum()
+            - view.open().approvals().stream()
+                .mapToInt(it -> it.steps().size() + it.asides().size())
+                .sum();
+    return new LeftOut(
+        run.tree.body().size() - fold.body.size(),
+        run.holds().size() - view.open().held().size(),
+        covered,
+        undoable,
+        hidden.size() - undone - undoable,
+        undone);
+  }
+
+  /** Builds a partial view, which renders no more steps as the run grows. */
   public RunExcerpt excerpt() {
-    int from = Math.max(0, run.memory.stack.size() - ChangeViews.AT_A_GLANCE);
-    Open open = open();
+    List<RequestViews.Whole> asked = requests.open();
+    boolean folds = run.memory.follows(RuleChange.LONG_LOOPS_ARE_FOLDED);
+    Fold fold = folds ? summary(asked) : Fold.none(run);
+    List<RunMemory.Undoable> stack =
+        fold.hidesAny()
+            ? run.memory.stack.stream().filter(it -> fold.shows(run.tree.node(it.path))).toList()
+            : run.memory.stack;
+    int from = Math.max(0, stack.size() - ChangeViews.AT_A_GLANCE);
+    Open open = open(asked, fold, List.of());
     StepViews.Window window =
         steps.around(
-            open.first().flatMap(run.tree::find).or(this::active), open.first().isPresent());
+            fold, open.first().flatMap(run.tree::find).or(this::active), open.first().isPresent());
     RunView view =
         view(
-            open,
-            changes.of(run.changes.among(run.memory.stack.subList(from, run.memory.stack.size()))),
-            window.steps());
-    return new RunExcerpt(view, window.before(), window.after(), from > 0);
+            open, changes.of(run.changes.among(stack.subList(from, stack.size()))), window.steps());
+    return new RunExcerpt(
+        folds ? withLoops(view, asked, fold, ItemSelection.SAMPLES) : view,
+        window.before(),
+        window.after(),
+        from > 0);
   }
 
   private RunView view(Open open, List<RunChange> changes, List<StepView> shown) {
@@ -199,6 +338,9 @@ public final class RunViews {
   private Text now(Open open, RunState state) {
     if (run.memory.outcome.isPresent()) {
       return Text.of("now.ended", run.memory.outcome.get().word(), run.memory.message());
+    }
+    if (state == RunState.HELD && open.holds().isEmpty()) {
+      return Text.of("now.held-elsewhere", run.holds().size());
     }
     if (state == RunState.HELD) {
       HeldStep first = open.holds().getFirst();

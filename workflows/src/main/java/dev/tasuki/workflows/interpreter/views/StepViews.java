@@ -33,21 +33,22 @@ final class StepViews {
   /** A range of steps, with the number of body steps omitted before and after it. */
   record Window(List<StepView> steps, int before, int after) {}
 
-  List<StepView> all() {
-    List<StepView> steps = of(run.tree.body(), this::label);
-    addOwnEnd(steps);
+  List<StepView> all(Fold fold) {
+    List<StepView> steps = of(fold.body, this::label, fold);
+    addOwnEnd(steps, fold);
     return withOmissions(steps, true);
   }
 
   /** A window is made at every event, so it looks ahead only while the run waits for users. */
-  Window around(Optional<Node> focus, boolean waitsForUsers) {
-    List<Node> body = run.tree.body();
-    int at = focus.map(this::position).orElse(0);
+  Window around(Fold fold, Optional<Node> focus, boolean waitsForUsers) {
+    List<Node> body = fold.body;
+    int position = focus.map(this::position).orElse(0);
+    int at = (int) body.stream().filter(it -> it.position < position).count();
     int from = Math.max(0, Math.min(at - BEFORE, body.size() - WINDOW));
     int to = Math.min(body.size(), from + WINDOW);
-    List<StepView> steps = of(unfolded(body.subList(from, to)), this::title);
+    List<StepView> steps = of(unfolded(body.subList(from, to)), this::title, fold);
     if (to == body.size()) {
-      addOwnEnd(steps);
+      addOwnEnd(steps, fold);
     }
     ended = new TreeMap<>();
     steps.stream()
@@ -106,12 +107,12 @@ final class StepViews {
     return at.position;
   }
 
-  private List<StepView> of(List<Node> nodes, Function<Node, String> title) {
+  private List<StepView> of(List<Node> nodes, Function<Node, String> title, Fold fold) {
     List<StepView> steps = new ArrayList<>();
     for (Node node : nodes) {
       steps.add(step(node, title.apply(node)));
-      node.undo.forEach(undo -> addAside(undo, steps));
-      node.lastly.forEach(last -> addAside(last, steps));
+      node.undo.forEach(undo -> addAside(undo, steps, fold));
+      node.lastly.forEach(last -> addAside(last, steps, fold));
     }
     return steps;
   }
@@ -120,18 +121,18 @@ final class StepViews {
    * Adds the runbook's {@code finally}, which includes a team's own steps. Older runs show it only
    * with settings, because a changed view schedules an activity that their histories lack.
    */
-  private void addOwnEnd(List<StepView> steps) {
+  private void addOwnEnd(List<StepView> steps, Fold fold) {
     if (run.memory.follows(RuleChange.OWN_FINALLY_IS_SHOWN) || !run.runbook.settings().isEmpty()) {
-      run.tree.root().lastly.forEach(last -> addAside(last, steps));
+      run.tree.root().lastly.forEach(last -> addAside(last, steps, fold));
     }
   }
 
-  private void addAside(Node node, List<StepView> steps) {
+  private void addAside(Node node, List<StepView> steps, Fold fold) {
     StepMemory memory = run.memory.steps.get(node.path);
     if (memory != null && memory.time.started().isPresent()) {
       steps.add(step(node, label(node)));
     }
-    node.children.forEach(child -> addAside(child, steps));
+    node.children.stream().filter(fold::shows).forEach(child -> addAside(child, steps, fold));
   }
 
   private StepView step(Node node, String title) {

@@ -54,7 +54,7 @@ final class ExpressionSteps {
         run.dryRun.passBy(node, Text.of("assert.would-fail", message));
         return;
       }
-      OnFailure then = node.aside() ? OnFailure.CONTINUE : assertion.head().onFailure();
+      OnFailure then = node.aside() ? OnFailure.CONTINUE : run.ends.afterFailure(node);
       run.step(node).reportError(RunbookError.ASSERT_FAILED);
       switch (then) {
         case HOLD ->

@@ -15,7 +15,10 @@ import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs a loop's items with limited concurrency, and starts no more after too many have failed. */
+/**
+ * Runs a loop's items wave by wave with limited concurrency, and starts no more after too many have
+ * failed.
+ */
 final class Loops {
   private final Run run;
   private final StepLists lists;
@@ -56,9 +59,10 @@ final class Loops {
   boolean advance(Node node, Walk walk) {
     Step.Loop loop = (Step.Loop) node.step;
     // The second pass lets earlier items take a slot that a later one has just freed.
-    for (int pass = 0; pass < 2; pass++) {
+    for (int pass = 0; pass < 2 || beginsWave(node, loop); pass++) {
       skipEndedItems(node);
-      for (int i = run.step(node).inside.cursor(); i < node.children.size(); i++) {
+      int end = endOfWave(node, loop);
+      for (int i = run.step(node).inside.cursor(); i < end; i++) {
         Node item = node.children.get(i);
         turn(node, loop, item, walk);
         if (run.step(node).over() || !run.goesOn(node)) {
@@ -77,6 +81,28 @@ final class Loops {
     }
     boolean begunOver = !run.step(node.children.get(over)).inside.entered();
     return begunOver && bad(node) >= loop.stopAfter() && stopped(node);
+  }
+
+  /** The index after the last item of the wave at the cursor. */
+  private int endOfWave(Node node, Step.Loop loop) {
+    int end = 0;
+    for (int size : loop.waveSizes(node.children.size())) {
+      end += size;
+      if (end > run.step(node).inside.cursor()) {
+        break;
+      }
+    }
+    return end;
+  }
+
+  /** Whether a wave has ended in the last pass, so that no later event would begin the next. */
+  private boolean beginsWave(Node node, Step.Loop loop) {
+    if (loop.waves().isEmpty()) {
+      return false;
+    }
+    int end = endOfWave(node, loop);
+    skipEndedItems(node);
+    return end < endOfWave(node, loop);
   }
 
   /** Moves the cursor past the leading items that have ended, and counts their failures. */
@@ -146,6 +172,9 @@ final class Loops {
   }
 
   private boolean wentWrong(Node item) {
+    if (run.step(item).over() && run.step(item).loop.dropped().isPresent()) {
+      return false;
+    }
     return switch (run.scope.results().itemState(item)) {
       case FAILED, DENIED, UNKNOWN, HELD, TIMED_OUT -> true;
       case PENDING, WAITING, RUNNING, DONE, SKIPPED, NOT_RUN -> false;

@@ -137,6 +137,9 @@ public final class Walker implements Walk {
       }
       step.holds.runFirst(Optional.empty());
     }
+    if (run.dropped.leavesOut(node)) {
+      return;
+    }
     Optional<String> missing = run.dryRun.missing(node);
     if (missing.isPresent()) {
       run.dryRun.passBy(node, Text.of("dry-run.needs-output", missing.get()));
@@ -229,7 +232,9 @@ public final class Walker implements Walk {
   }
 
   private void enter(Node node) {
-    if (run.turns.defer(node) || (wantsLocks(node) && locks.missing(node))) {
+    if (run.dropped.leavesOut(node)
+        || run.turns.defer(node)
+        || (wantsLocks(node) && locks.missing(node))) {
       return;
     }
     run.begin(node);
@@ -280,12 +285,13 @@ public final class Walker implements Walk {
           case Step.Parallel _ -> lists.advanceTogether(node, this);
           case Step.Choose _ -> choices.advance(node, this);
           case Step.Block block ->
-              lists.advance(node, node.children, this) && blocks.leave(node, block);
+              lists.advance(node, node.children, this)
+                  && (run.dropped.around(node).isPresent() || blocks.leave(node, block));
           case Step.Group _ -> lists.advance(node, node.children, this);
           case Step.Leaf _ -> throw new IllegalStateException(node.path + " has no inside");
         };
     if (end) {
-      run.over(node, StepState.DONE, step.detail());
+      run.over(node, run.dropped.end(node).orElse(StepState.DONE), step.detail());
     }
   }
 }

@@ -3,9 +3,8 @@ package dev.tasuki.workflows.namespace.replay;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.workflows.interpreter.Interpreter;
-import dev.tasuki.workflows.interpreter.state.RunMemory;
-import dev.tasuki.workflows.run.Carried;
 import dev.tasuki.workflows.run.RunInput;
 import dev.tasuki.workflows.run.RunbookWorkflow;
 import dev.tasuki.workflows.run.TaskQueues;
@@ -23,7 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Finds out how a run stood by replaying its history in this process. It takes no task from
@@ -35,7 +34,7 @@ public final class RunReplay {
 
   private final WorkflowClient client;
   private final WorkerInterceptor[] interceptors;
-  private final AtomicReference<Optional<Supplier<RunView>>> replayed =
+  private final AtomicReference<Optional<Function<ItemSelection, RunView>>> replayed =
       new AtomicReference<>(Optional.empty());
   private Optional<Worker> worker = Optional.empty();
 
@@ -50,7 +49,12 @@ public final class RunReplay {
   }
 
   /** The run after the last workflow task that a worker completed. */
-  public synchronized RunView lastView(WorkflowExecutionHistory whole) {
+  public RunView lastView(WorkflowExecutionHistory whole) {
+    return lastView(whole, ItemSelection.SAMPLES);
+  }
+
+  /** The same, with a page of the items of its loops. */
+  public synchronized RunView lastView(WorkflowExecutionHistory whole, ItemSelection items) {
     String id = whole.getWorkflowExecution().getWorkflowId();
     List<HistoryEvent> events = whole.getEvents();
     if (events.stream().noneMatch(HistoryEvent::hasWorkflowTaskCompletedEventAttributes)) {
@@ -59,7 +63,7 @@ public final class RunReplay {
     History history = History.newBuilder().addAllEvents(completedPart(events)).build();
     try {
       worker().replayWorkflowExecution(new WorkflowExecutionHistory(history, id));
-      return replayed.get().orElseThrow().get();
+      return replayed.get().orElseThrow().apply(items);
     } catch (RuntimeException e) {
       throw e;
     } catch (Exception e) {
@@ -99,7 +103,7 @@ public final class RunReplay {
             new RunReference(
                 id, started.getFirstExecutionRunId(), started.getWorkflowType().getName()),
             new Lineage(Optional.empty(), input.start().body().at(), List.of(), Optional.empty()),
-            input.carried().map(Carried::memory).orElseGet(RunMemory::new),
+            input.memory(),
             input.start().body().at())
         .view();
   }

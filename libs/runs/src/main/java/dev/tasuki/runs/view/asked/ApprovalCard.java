@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.script.CalledFiles;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
+import dev.tasuki.runs.view.loop.RepeatedCode;
 import dev.tasuki.runs.view.parts.CleanupStep;
 import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.ExcludedApprover;
@@ -63,7 +64,9 @@ public record ApprovalCard(
    * @param times rewrites the times in a sentence, which are in UTC, for the reader
    */
   public static ApprovalCard of(
-      RunView run, OpenApproval request, Locale language, UnaryOperator<String> times) {
+      RunView run, OpenApproval asked, Locale language, UnaryOperator<String> times) {
+    OpenApproval request = RepeatedCode.everywhere(asked);
+    LoopRows loops = new LoopRows(request, language);
     boolean sameDryRun = dryRuns(request, language).size() == 1;
     List<ShownScript> scripts = scripts(run, request, language);
     return new ApprovalCard(
@@ -73,11 +76,13 @@ public record ApprovalCard(
             .map(
                 step ->
                     AskedChange.of(
-                        step,
-                        title(run, step.path(), step.action(), language),
-                        sameDryRun,
-                        language,
-                        times))
+                            step,
+                            title(run, step.path(), step.action(), language),
+                            sameDryRun,
+                            language,
+                            times)
+                        .forItems(
+                            run.leftOut().isPresent() ? loops.itemsLike(step.path()) : 1, language))
             .toList(),
         request.asides().stream().map(aside -> cleanup(run, aside, language)).toList(),
         ScriptCard.of(scripts, language),
@@ -149,6 +154,7 @@ public record ApprovalCard(
     if (dryRuns.size() == 1) {
       rows.add(SUBJECT, "dry-run", dryRuns);
     }
+    new LoopRows(request, language).addTo(rows);
     if (run.start().requester().confirmsAlone()) {
       rows.add(DECISION, "needs", Text.of("asked.alone").in(language));
     } else {

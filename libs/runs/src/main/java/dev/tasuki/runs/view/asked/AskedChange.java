@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * One change that an approval covers.
@@ -82,6 +83,24 @@ public record AskedChange(
   /** Without what {@link ApprovalCard#scripts} shows. */
   public SortedMap<String, Object> input() {
     return ScriptCard.otherInputs(step.action(), step.input());
+  }
+
+  /** The same change, where it stands for that of so many items. */
+  AskedChange forItems(int count, Locale language) {
+    if (count == 1) {
+      return this;
+    }
+    List<String> alike = List.of(Text.of("asked.items.alike", count - 1).in(language));
+    return new AskedChange(
+        step,
+        title,
+        Stream.concat(effects.stream(), alike.stream()).toList(),
+        Stream.concat(summary.stream(), alike.stream()).toList(),
+        tellingInput,
+        risk,
+        undo,
+        caveat,
+        details);
   }
 
   /** Without the implementation, which {@link #details} shows. */

@@ -33,4 +33,9 @@ public record CardRow(String name, Place place, String label, List<String> lines
   public String plain() {
     return label + ": " + text();
   }
+
+  /** Whether it says which loop items a request covers, at what pace, or for how long. */
+  public boolean isAboutLoops() {
+    return List.of("items", "pace", "stops", "window").contains(name);
+  }
 }

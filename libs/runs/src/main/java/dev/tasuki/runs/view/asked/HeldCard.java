@@ -42,7 +42,11 @@ public record HeldCard(String headline, String why, List<Way> ways, List<CardRow
           switch (word) {
             case "retry" -> held.retry().map(it -> retry(run, it, language)).orElse(List.of());
             case "undo", "abort" -> RollbackPreview.inWords(run, language);
-            default -> List.of();
+            default ->
+                held.previews().stream()
+                    .filter(it -> it.way().equals(word))
+                    .map(it -> it.saysText().in(language))
+                    .toList();
           });
     }
 

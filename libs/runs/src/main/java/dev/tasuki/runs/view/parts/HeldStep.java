@@ -1,6 +1,7 @@
 package dev.tasuki.runs.view.parts;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
  * @param needed fields of its answer that {@code done} has to fill in, since later steps read them
  * @param proof whether {@code done} has to say where it can be seen
  * @param retry what a retry will do; absent if none is offered
+ * @param previews what {@code skip-item} and {@code retry-failed} will do, where they are offered
  */
 public record HeldStep(
     String path,
@@ -38,7 +40,8 @@ public record HeldStep(
     List<String> needed,
     boolean proof,
     @Beside Text whyText,
-    Optional<RetryPreview> retry) {
+    Optional<RetryPreview> retry,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<WayPreview> previews) {
   public HeldStep {
     whyText = Text.beside(why, whyText);
 
@@ -47,6 +50,7 @@ public record HeldStep(
     input = Collections.unmodifiableSortedMap(new TreeMap<>(input));
     changeable = List.copyOf(changeable);
     needed = List.copyOf(needed);
+    previews = List.copyOf(previews);
   }
 
   public HeldStep(
@@ -77,7 +81,8 @@ public record HeldStep(
         needed,
         proof,
         whyText,
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   /** The orders that are offered, as they are typed. */

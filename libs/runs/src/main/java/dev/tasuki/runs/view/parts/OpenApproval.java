@@ -1,12 +1,15 @@
 package dev.tasuki.runs.view.parts;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.runs.view.loop.CoveredLoop;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The open approval request of a gate.
@@ -22,6 +25,8 @@ import java.util.Objects;
  *     approval covers them
  * @param excluded who may not decide it, whatever their groups
  * @param missing the approvals that are still needed, written like {@code approvals}
+ * @param loops the covered loops whose size or pace approvers need to know
+ * @param window present for a rollout, whose approval lasts longer than others
  */
 public record OpenApproval(
     String gate,
@@ -41,7 +46,9 @@ public record OpenApproval(
     List<CleanupStep> asides,
     List<ExcludedApprover> excluded,
     List<List<String>> missing,
-    @Beside List<Text> differenceTexts) {
+    @Beside List<Text> differenceTexts,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CoveredLoop> loops,
+    Optional<ApprovalWindow> window) {
   public OpenApproval {
     // A risk of a newer release may be anything, so it counts as the highest.
     risk = Objects.requireNonNullElse(risk, Risk.IRREVERSIBLE);
@@ -52,6 +59,7 @@ public record OpenApproval(
     differenceTexts = Text.beside(differences, differenceTexts);
     asides = List.copyOf(asides);
     excluded = List.copyOf(excluded);
+    loops = List.copyOf(loops);
     // An open approval request always lacks one; a worker of an earlier release does not say
     // which.
     missing = missing.isEmpty() ? approvals : missing.stream().map(List::copyOf).toList();
@@ -65,5 +73,31 @@ public record OpenApproval(
   /** The groups of which an approval is still needed. */
   public List<String> awaited() {
     return missing.stream().flatMap(List::stream).distinct().toList();
+  }
+
+  /** The same request with other steps and loops. */
+  public OpenApproval covering(
+      List<CoveredStep> otherSteps, List<CleanupStep> otherAsides, List<CoveredLoop> otherLoops) {
+    return new OpenApproval(
+        gate,
+        revision,
+        digest,
+        ask,
+        risk,
+        otherSteps,
+        approvals,
+        approved,
+        differences,
+        asked,
+        expires,
+        reminders,
+        escalated,
+        confirm,
+        otherAsides,
+        excluded,
+        missing,
+        differenceTexts,
+        otherLoops,
+        window);
   }
 }

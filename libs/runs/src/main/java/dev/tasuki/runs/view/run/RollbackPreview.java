@@ -2,6 +2,7 @@ package dev.tasuki.runs.view.run;
 
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.loop.LeftOut;
 import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
@@ -28,23 +29,22 @@ public record RollbackPreview(List<RunChange> takenBack, List<RunChange> staying
   /** A sentence for each of the two lists; none if no change is left. They are not escaped. */
   public static List<String> inWords(RunView run, Locale language) {
     RollbackPreview preview = of(run.changes());
+    int takenBack = preview.takenBack.size() + run.leftOut().map(LeftOut::undoable).orElse(0);
+    int staying = preview.staying.size() + run.leftOut().map(LeftOut::staying).orElse(0);
     List<Text> sentences = new ArrayList<>();
-    if (!preview.takenBack.isEmpty()) {
+    if (takenBack > 0) {
       sentences.add(
           Text.of(
               "asked.rollback.takes-back",
-              preview.takenBack.size(),
-              names(run, preview.takenBack, language)));
+              takenBack,
+              names(run, preview.takenBack, takenBack, language)));
     }
-    if (!preview.staying.isEmpty()) {
+    if (staying > 0) {
       if (sentences.isEmpty()) {
         sentences.add(Text.of("asked.rollback.nothing"));
       }
       sentences.add(
-          Text.of(
-              "asked.rollback.stays",
-              preview.staying.size(),
-              names(run, preview.staying, language)));
+          Text.of("asked.rollback.stays", staying, names(run, preview.staying, staying, language)));
     }
     if (preview.staying.stream().anyMatch(it -> it.cleanUp().isPresent())) {
       sentences.add(Text.of("asked.rollback.cleanup"));
@@ -52,13 +52,16 @@ public record RollbackPreview(List<RunChange> takenBack, List<RunChange> staying
     return sentences.stream().map(it -> it.in(language)).toList();
   }
 
-  private static Text names(RunView run, List<RunChange> changes, Locale language) {
+  private static Text names(RunView run, List<RunChange> changes, int count, Locale language) {
     List<Text> names = new ArrayList<>();
     changes.stream()
         .limit(MOST_NAMED)
         .forEach(it -> names.add(Text.literal(ChangeLine.name(run, it, language)).cut(80)));
-    if (changes.size() > MOST_NAMED) {
-      names.add(Text.of("list.and-more", changes.size() - MOST_NAMED));
+    if (count > names.size()) {
+      names.add(
+          names.isEmpty()
+              ? Text.of("view.items.elsewhere")
+              : Text.of("list.and-more", count - names.size()));
     }
     return Text.join(", ", names);
   }

@@ -47,7 +47,7 @@ public final class RunFailure {
    * Whether the run has succeeded with its changes, so that what it found is no longer an alarm.
    */
   public static boolean isPast(RunView run) {
-    return !run.changes().isEmpty()
+    return run.changeCount() > 0
         && RunStatus.Verdict.of(run.shownState(), run.start().mode().word())
             == RunStatus.Verdict.FIXED
         && run.results()

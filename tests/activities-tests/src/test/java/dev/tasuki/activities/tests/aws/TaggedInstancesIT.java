@@ -58,16 +58,33 @@ final class TaggedInstancesIT {
 
       assertThat(hosts(account, TAGS)).containsExactly("mi-0123abcd", running);
       assertThat(hosts(account, new TreeMap<>())).containsExactly("mi-0123abcd");
+      SortedMap<String, String> anyStage = new TreeMap<>(Map.of("Role", "scripted web"));
+      assertThat(hosts(account, anyStage, Map.of("Stage", "preprod"))).containsExactly(staging);
+      assertThat(hosts(account, anyStage, Map.of("Site", "office"))).containsExactly("mi-0123abcd");
+      // A step's tags only narrow the runner's hosts.
+      assertThatThrownBy(() -> hosts(account, TAGS, Map.of("Stage", "preprod")))
+          .hasMessageContaining("no host of the runner web");
     }
   }
 
   private static List<String> hosts(AccountUnderTest account, SortedMap<String, String> tags) {
-    SsmRunner place = new SsmRunner(List.of("mi-0123abcd"), tags, Optional.empty());
+    return hosts(account, tags, Map.of());
+  }
+
+  private static List<String> hosts(
+      AccountUnderTest account, SortedMap<String, String> tags, Map<String, String> wanted) {
+    SsmRunner place =
+        new SsmRunner(
+            List.of("mi-0123abcd"),
+            tags,
+            Optional.empty(),
+            new TreeMap<>(Map.of("mi-0123abcd", new TreeMap<>(Map.of("Site", "office")))),
+            Optional.empty());
     Runner runner =
         new Runner(
             "web", place, new TreeMap<>(), new TreeMap<>(), List.of(), List.of(), List.of(), false);
     return new ListHostsHandler((_, _) -> runner, account.calls)
-        .read(new ListHosts.Input("web"), account.step())
+        .read(new ListHosts.Input("web", wanted), account.step())
         .hosts();
   }
 

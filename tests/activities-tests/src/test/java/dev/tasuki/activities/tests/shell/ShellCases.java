@@ -19,6 +19,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.Await;
 import dev.tasuki.values.message.Text;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,6 +87,29 @@ abstract class ShellCases {
     assertThat(text(seen.stdout())).isEqualTo(HOSTILE);
     assertThat(text(seen.stderr())).isEqualTo(HOSTILE);
     assertThat(home.resolve("ran")).doesNotExist();
+  }
+
+  /** The second byte of each of these two characters is a backslash. */
+  @Test
+  void aScriptAndItsValuesArriveInTheRunnersEncoding() {
+    Charset shiftJis = Charset.forName("Shift_JIS");
+    ShellPlace encoded =
+        new ShellPlace(
+            shell(""),
+            place::describe,
+            Optional.of(home.resolve("state").toString()),
+            ShellLimits.DEFAULT,
+            shiftJis);
+    String script = "printf '%s' '表' \"$A\" | tee \"$TASUKI_OUTPUT\"";
+
+    encoded.start(
+        reservation,
+        new ScriptLaunch(List.of("sh"), script, Map.of("A", "ソ'"), Map.of(), LONG),
+        () -> {});
+
+    assertThat(end().stdout().getFirst().bytes()).isEqualTo("表ソ'".getBytes(shiftJis));
+    assertThat(encoded.observe(reservation, 0, 0, Duration.ZERO).state())
+        .isEqualTo(new ScriptState.Ended(0, "表ソ'", false));
   }
 
   @Test

@@ -1,0 +1,33 @@
+package dev.tasuki.runs.view.loop;
+
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
+import java.util.List;
+
+/**
+ * A loop that an approval request covers.
+ *
+ * @param items how many of its items the request covers
+ * @param waves the size of each wave
+ * @param groups items whose changes are alike, the largest group first. A folded view has the steps
+ *     of the first item of each
+ * @param others how many items are in none of these groups
+ * @param earlier what an earlier run has already run on these items; may be empty
+ */
+public record CoveredLoop(
+    String path,
+    int items,
+    List<Integer> waves,
+    int atOnce,
+    int stopAfter,
+    int tolerate,
+    List<ItemGroup> groups,
+    int others,
+    String earlier,
+    @Beside Text earlierText) {
+  public CoveredLoop {
+    waves = List.copyOf(waves);
+    groups = List.copyOf(groups);
+    earlierText = Text.beside(earlier, earlierText);
+  }
+}

@@ -1,0 +1,207 @@
+package dev.tasuki.workflows.interpreter.views;
+
+import dev.tasuki.catalogue.script.ScriptRules;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runs.signed.Rerun;
+import dev.tasuki.runs.view.loop.CoveredLoop;
+import dev.tasuki.runs.view.loop.ItemState;
+import dev.tasuki.runs.view.parts.CoveredStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.LoopItems;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The items of one loop that an approval request covers, grouped by what would be done to them. */
+final class CoveredItems {
+  /** Up to this many items, each that differs is shown. */
+  private static final int ALL_SHOWN = 20;
+
+  private static final int MOST_GROUPS = 4;
+  private static final int LONGEST_COMPARED = 256;
+
+  final Node loop;
+  private final Run run;
+  private final ItemNames names;
+
+  /** What approvers are shown of each item, by the step and the name of the value. */
+  private final Map<Node, SortedMap<String, String>> values = new LinkedHashMap<>();
+
+  private final List<List<Node>> groups = new ArrayList<>();
+
+  /** The values that all items have alike. One of them may still mention an item's name. */
+  private final SortedMap<String, String> constants = new TreeMap<>();
+
+  private CoveredItems(Run run, Node loop) {
+    this.run = run;
+    this.loop = loop;
+    this.names = new ItemNames(run, loop);
+  }
+
+  /** One for each loop inside the gate, the outer ones first. */
+  static List<CoveredItems> of(Run run, OpenApproval request) {
+    Node gate = run.tree.node(request.gate());
+    Map<Node, CoveredItems> loops = new LinkedHashMap<>();
+    BiConsumer<String, Map<String, Object>> add =
+        (path, shown) -> {
+          for (Node around : run.tree.nearest(path).outwards().reversed()) {
+            if (around.item() && around.around().orElseThrow().inside(gate)) {
+              loops
+                  .computeIfAbsent(around.around().get(), it -> new CoveredItems(run, it))
+                  .add(around, path, shown);
+            }
+          }
+        };
+    request.steps().forEach(step -> add.accept(step.path(), shown(step)));
+    request.asides().forEach(aside -> add.accept(aside.path(), aside.input()));
+    loops.values().forEach(CoveredItems::group);
+    return List.copyOf(loops.values());
+  }
+
+  /** Facts such as an object's uid differ for every item. Those of a script say where it runs. */
+  private static Map<String, Object> shown(CoveredStep step) {
+    Map<String, Object> shown = new TreeMap<>(step.input());
+    if (ScriptRules.applyTo(step.action())) {
+      step.facts().forEach(shown::putIfAbsent);
+    } else {
+      shown.put("effects", String.join("; ", step.effects()));
+    }
+    return shown;
+  }
+
+  private void add(Node item, String path, Map<String, Object> shown) {
+    SortedMap<String, String> own = values.computeIfAbsent(item, _ -> new TreeMap<>());
+    String step = path.substring(item.path.length() + 1);
+    shown.forEach(
+        (name, value) -> {
+          if (value instanceof Map<?, ?> parts) {
+            parts.forEach((part, one) -> own.put(step + " " + part, written(one)));
+          } else {
+            own.put(step + " " + name, written(value));
+          }
+        });
+  }
+
+  private static String written(Object value) {
+    return value instanceof String text ? text : Json.write(value);
+  }
+
+  private void group() {
+    values.values().stream().findFirst().ifPresent(first -> constants.putAll(first));
+    values
+        .values()
+        .forEach(
+            own ->
+                constants.entrySet().removeIf(it -> !it.getValue().equals(own.get(it.getKey()))));
+    Map<Map<String, String>, List<Node>> byShape = new LinkedHashMap<>();
+    values
+        .keySet()
+        .forEach(item -> byShape.computeIfAbsent(shape(item), _ -> new ArrayList<>()).add(item));
+    groups.addAll(byShape.values());
+    groups.sort(Comparator.comparingInt(group -> -group.size()));
+  }
+
+  private Map<String, String> shape(Node item) {
+    Map<String, String> shape =
+        new TreeMap<>(values.getOrDefault(item, Collections.emptySortedMap()));
+    shape.replaceAll(
+        (name, value) ->
+            constants.containsKey(name) || value.length() > LONGEST_COMPARED
+                ? value
+                : names.without(item, value));
+    return shape;
+  }
+
+  private List<List<Node>> shownGroups() {
+    return values.size() <= ALL_SHOWN
+        ? groups
+        : groups.subList(0, Math.min(groups.size(), MOST_GROUPS));
+  }
+
+  /** The first item of each group that is shown. */
+  List<Node> samples() {
+    return shownGroups().stream().map(List::getFirst).toList();
+  }
+
+  /** Whether approvers need to be told more than each step of the loop. */
+  boolean needsSummary() {
+    Step.Loop written = (Step.Loop) loop.step;
+    return LoopItems.areMany(loop)
+        || !written.waves().isEmpty()
+        || written.tolerate().isPresent()
+        || run.start.body().rerun().isPresent();
+  }
+
+  /**
+   * The loop as approvers see it.
+   *
+   * @param only the one item that a view shows in place of the samples
+   */
+  CoveredLoop summary(Optional<Node> only) {
+    Step.Loop written = (Step.Loop) loop.step;
+    List<List<Node>> shown = only.map(item -> List.of(List.of(item))).orElseGet(this::shownGroups);
+    Text earlier = run.start.body().rerun().map(Rerun::inWords).orElse(Text.EMPTY);
+    return new CoveredLoop(
+        loop.path,
+        values.size(),
+        written.waveSizes(loop.children.size()),
+        written.atMost(),
+        written.stopAfter(),
+        written.tolerated(loop.children.size()),
+        shown.stream()
+            .map(
+                group ->
+                    LoopViews.group(run, ItemState.WAITING, group, differences(group.getFirst())))
+            .toList(),
+        only.isPresent() ? 0 : values.size() - shown.stream().mapToInt(List::size).sum(),
+        earlier.english(),
+        earlier);
+  }
+
+  boolean covers(Node item) {
+    return values.containsKey(item);
+  }
+
+  /** How the item differs from those of the largest group, apart from its name. */
+  private Text differences(Node item) {
+    Map<String, String> usual = shape(groups.getFirst().getFirst());
+    Map<String, String> own = shape(item);
+    return own.keySet().equals(usual.keySet())
+        ? list(item, name -> !Objects.equals(own.get(name), usual.get(name)))
+        : Text.of("item.differs");
+  }
+
+  /** The item's values that not all items have. */
+  Text particulars(Node item) {
+    List<Node> largest = groups.getFirst();
+    Map<String, String> other =
+        values.getOrDefault(
+            largest.getFirst() == item ? groups.getLast().getLast() : largest.getFirst(),
+            Collections.emptySortedMap());
+    Map<String, String> own = values.getOrDefault(item, Collections.emptySortedMap());
+    return list(item, name -> !Objects.equals(own.get(name), other.get(name)));
+  }
+
+  private Text list(Node item, Predicate<String> wanted) {
+    return Text.literal(
+        values.getOrDefault(item, Collections.emptySortedMap()).entrySet().stream()
+            .filter(it -> wanted.test(it.getKey()))
+            .map(it -> it.getKey().substring(it.getKey().indexOf(' ') + 1) + "=" + it.getValue())
+            .distinct()
+            .collect(Collectors.joining(", ")));
+  }
+}

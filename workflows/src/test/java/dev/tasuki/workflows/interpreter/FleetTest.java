@@ -1,0 +1,275 @@
+package dev.tasuki.workflows.interpreter;
+
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.gate;
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.head;
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.with;
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.withScripts;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.ExecutionReport;
+import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.runbook.definition.Cover;
+import dev.tasuki.runbook.definition.Expression;
+import dev.tasuki.runbook.definition.ItemCount;
+import dev.tasuki.runbook.definition.OnDenied;
+import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.runbook.definition.OnTimeout;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.asked.ApprovalCard;
+import dev.tasuki.runs.view.asked.CardRow;
+import dev.tasuki.runs.view.loop.ItemSelection;
+import dev.tasuki.runs.view.loop.LoopCard;
+import dev.tasuki.runs.view.loop.LoopItem;
+import dev.tasuki.runs.view.parts.CoveredStep;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.WayPreview;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.json.JsonSize;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
+import dev.tasuki.workflows.run.Carried;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Loops with many items: their pace, their commands, and what users see of them. */
+final class FleetTest {
+  private static final String SCRIPT = "script";
+  private static final ExecutionReport DONE =
+      new ExecutionReport.Succeeded(new ActionAnswer(new TreeMap<>(), true));
+  private static final ExecutionReport FAILED = new ExecutionReport.Failed(Text.literal("exit 3"));
+  private static final ExecutionReport LOST = new ExecutionReport.Lost(Text.literal("rebooted"));
+
+  /** A gated loop with one script for each of the hosts h0, h1 and so on. */
+  private static PinnedRunbook fleet(
+      int hosts, int atOnce, String waves, String tolerate, Step... after) {
+    String list =
+        IntStream.range(0, hosts)
+            .mapToObj(it -> "'h" + it + "'")
+            .collect(Collectors.joining(", ", "[", "]"));
+    Step.Action script =
+        with(
+            with(with(action("s", SCRIPT), "note", "as on h3"), "host", "${host}"),
+            "node",
+            "${host == 'h7' ? 'odd' : 'usual'}");
+    return withScripts(
+        new Step.Loop(
+            head("each", OnFailure.HOLD),
+            new Expression(list),
+            "host",
+            atOnce,
+            1000,
+            atOnce,
+            Stream.concat(Stream.of(script), Stream.of(after)).toList(),
+            Cover.of(Optional.of(gate(OnDenied.UNDO))),
+            Optional.empty(),
+            OnTimeout.HOLD,
+            Stream.of(waves.split(" ")).flatMap(it -> ItemCount.parse(it).stream()).toList(),
+            ItemCount.parse(tolerate)));
+  }
+
+  private static World reporting(PinnedRunbook runbook, ExecutionReport... reports) {
+    World world = World.of(runbook);
+    Stream.of(reports).forEach(it -> world.reports(SCRIPT, it));
+    return world.go().approve(World.HANAKO);
+  }
+
+  private static RunView folded(World world) {
+    return world.folded(ItemSelection.SAMPLES).orElseThrow();
+  }
+
+  private static String counts(World world) {
+    return LoopCard.of(folded(world), Locale.ENGLISH, it -> it).getFirst().counts();
+  }
+
+  private static List<String> rows(RunView view) {
+    return ApprovalCard.of(view, view.open().approvals().getFirst(), Locale.ENGLISH, it -> it)
+        .rows()
+        .stream()
+        .map(CardRow::plain)
+        .toList();
+  }
+
+  @Test
+  void aRequestShowsOneItemOfEachKindAndStillBindsAll() {
+    World world = World.of(fleet(30, 10, "1 50%", "10%")).go();
+    RunView view = folded(world);
+
+    assertThat(view.open().approvals().getFirst().steps())
+        .extracting(CoveredStep::path)
+        .containsExactly("each.0/s", "each.7/s");
+    assertThat(view.leftOut().orElseThrow().covered()).isEqualTo(28);
+    assertThat(view.open().approvals().getFirst().digest())
+        .isEqualTo(world.view().open().approvals().getFirst().digest());
+    assertThat(world.view().open().approvals().getFirst().steps()).hasSize(30);
+    assertThat(rows(view))
+        .contains(
+            "Unlike the other items: h7: node=odd",
+            "Items: 30 (h0, h1, h2 and 27 more)",
+            "Order: 3 waves (1, 15, 14), up to 10 at a time",
+            "Stops: after 13 failed items; it goes on past the first 3 without asking",
+            "Valid for: 23h, unless the run stands still for 1h");
+  }
+
+  @Test
+  void everyItemCanBeReadByItsNameOrInAPage() {
+    World world = World.of(fleet(101, 10, "", "")).go();
+
+    assertThat(
+            world
+                .folded(ItemSelection.of("h42"))
+                .orElseThrow()
+                .open()
+                .approvals()
+                .getFirst()
+                .steps())
+        .extracting(CoveredStep::path)
+        .containsExactly("each.42/s");
+    assertThat(world.folded(ItemSelection.of("h101"))).isEmpty();
+    assertThat(world.folded(ItemSelection.read("", "", 1)).orElseThrow().loops().getFirst().more())
+        .isTrue();
+    assertThat(
+            world
+                .folded(ItemSelection.read("", "waiting", 2))
+                .orElseThrow()
+                .loops()
+                .getFirst()
+                .items())
+        .extracting(LoopItem::detail)
+        .containsExactly("host=h100");
+  }
+
+  @Test
+  void aWaveBeginsOnlyWhenTheOneBeforeHasEnded() {
+    World world =
+        World.of(fleet(6, 6, "1 2", ""))
+            .hangs("script/follow")
+            .hangs("script/follow")
+            .go()
+            .approve(World.HANAKO);
+
+    world
+        .hasRan("each.0/s")
+        .endsWith("script/follow", DONE)
+        .hasRan("each.0/s", "each.1/s", "each.2/s");
+    assertThat(world.endsWith("script/follow", DONE).ended(RunState.DONE).ran()).hasSize(6);
+  }
+
+  @Test
+  void aToleratedFailureLeavesOutTheRestOfItsItemAndTheNextOneHolds() {
+    World world = reporting(fleet(6, 1, "", "1", action("next", "uncordon")), FAILED, DONE, FAILED);
+
+    world
+        .hasRan("each.0/s", "each.1/s", "each.1/next", "each.2/s")
+        .state("each.2/s", StepState.HELD);
+    assertThat(counts(world)).isEqualTo("2 failed, 1 done, 3 waiting");
+    assertThat(world.retry("each.2/s").ended(RunState.DONE).view().results().caveat()).isPresent();
+  }
+
+  @Test
+  void anUnknownOutcomeIsNeitherToleratedNorSkippedNorRetriedInBulk() {
+    World world = reporting(fleet(6, 1, "", "100%"), LOST).pass(Duration.ofMinutes(1));
+
+    world.heldAt("each.0/s", "done", "retry", "undo", "abort").hasRan("each.0/s");
+    world.refused(world.order(WayOn.SKIP_ITEM, "each.0/s", false), RunbookError.NOT_HELD);
+    world.refused(world.order(WayOn.RETRY_FAILED, "each.0/s", false), RunbookError.NOT_HELD);
+    assertThat(counts(world)).startsWith("1 unknown");
+  }
+
+  @Test
+  void oneCommandRetriesAllFailedItemsAndSaysWhatRunsAgain() {
+    World world = reporting(fleet(6, 6, "", ""), FAILED, DONE, FAILED);
+    HeldStep offered = folded(world).open().held().getFirst();
+
+    assertThat(offered.previews())
+        .extracting(WayPreview::says)
+        .anyMatch(
+            it ->
+                it.endsWith(
+                    "On 2 of them the failed change has already run, and runs again: h0, h2."));
+    world.send(world.order(WayOn.RETRY_FAILED, offered.path(), false)).ended(RunState.DONE);
+    assertThat(world.ran()).hasSize(8).endsWith("each.0/s", "each.2/s");
+  }
+
+  @Test
+  void aSkippedItemGetsNoFurtherStepAndANewRunTakesOnlyThatItem() {
+    PinnedRunbook runbook = fleet(6, 1, "", "", action("next", "uncordon"));
+    World first = reporting(runbook, DONE, FAILED);
+
+    first.send(first.order(WayOn.SKIP_ITEM, "each.1/s", false)).ended(RunState.DONE);
+    assertThat(first.ran()).hasSize(11).doesNotContain("each.1/next");
+    assertThat(folded(first).offersRerun()).isTrue();
+
+    World second = World.rerunning(first, runbook).go().askedAt("each", 1);
+    assertThat(rows(folded(second)))
+        .anyMatch(it -> it.endsWith("1 change has already run on them: h1: s."));
+    assertThat(
+            second.approve(World.HANAKO).hasRan("each.0/s", "each.0/next").lastCall(SCRIPT).input())
+        .containsEntry("host", "h1");
+  }
+
+  @Test
+  void aHostThatWasNeverReachedIsReportedAsUnchangedWithinAMinute() {
+    World world = World.of(fleet(6, 1, "", ""));
+    IntStream.range(0, 20)
+        .forEach(
+            _ -> world.refuses("script/reserve", RunbookError.TARGET_UNSENT, "no route to host"));
+
+    world.go().approve(World.HANAKO).pass(Duration.ofSeconds(40)).hasRan();
+
+    assertThat(counts(world)).isEqualTo("0 failed, 1 unreachable, 0 done, 5 waiting");
+    assertThat(folded(world).changeCount()).isZero();
+  }
+
+  @Test
+  void aRolloutKeepsItsApprovalWhileItWorksAndLosesItInAStandstill() {
+    Step pause = new Step.Wait(head("pause", OnFailure.HOLD), new Template("15m"));
+    World steady = reporting(fleet(6, 1, "", "", pause));
+    World held = reporting(fleet(6, 1, "", ""), FAILED);
+
+    steady.pass(Duration.ofMinutes(95)).ended(RunState.DONE);
+    held.pass(Duration.ofMinutes(61)).retry("each.0/s").askedAt("each", 2).hasRan("each.0/s");
+  }
+
+  @Test
+  void aCarriedStateHoldsALongTextOnce() {
+    String text = "long ".repeat(4_000);
+    World world =
+        World.of(fleet(20, 1, "", "", with(action("next", "uncordon"), "node", text))).go();
+    Carried carried =
+        Carried.of(
+            Json.read(world.memory(), RunMemory.class),
+            new Lineage(Optional.empty(), World.BEGIN),
+            new TreeMap<>());
+
+    assertThat(Json.write(carried)).hasSizeLessThan(text.length());
+    assertThat(Json.write(Json.read(Json.write(carried), Carried.class).unpacked()))
+        .isEqualTo(world.memory());
+  }
+
+  @Test
+  void theSizeOfAViewIsKnownWithoutWritingAllOfIt() {
+    RunView view = World.of(fleet(30, 1, "", "")).go().view();
+    int bytes = Json.write(view).getBytes(StandardCharsets.UTF_8).length;
+
+    assertThat(List.of(100, bytes - 1, bytes))
+        .map(it -> JsonSize.isAtMost(view, it))
+        .containsExactly(false, false, true);
+  }
+}
