@@ -201,7 +201,7 @@ final class ApprovalRequests {
   private static int computedSize(GateMemory.Part part, Step.Action action) {
     SortedMap<String, Object> values = new TreeMap<>(part.input());
     if (ScriptRules.applyTo(action.action())) {
-      SharedCall.CODE.forEach(values::remove);
+      values.keySet().removeAll(SharedCall.CODE);
     }
     return Json.write(values).length();
   }
