@@ -2,13 +2,14 @@
 
 import os
 import signal
+import socket
 import subprocess
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-from processes import Service, family, free_port
+from processes import TICKS, Service, family, free_port, process_status
 from tasuki_server import Json
 from tools_cache import made_by_script
 
@@ -54,12 +55,25 @@ class Fleet:
             with suppress(ProcessLookupError):
                 os.kill(process, signal.SIGKILL)
 
-    def dead_hosts(self, count: int) -> list[str]:
-        """Names of known hosts at which nothing listens."""
-        names = [f"127.2.0.{number + 1}:{self.hosts[0].port}" for number in range(count)]
+    def cpu_seconds(self) -> float:
+        """What the hosts' ended processes have used. A listener's parent reaps those that were detached."""
+        listeners = [process_status(listener) for listener in self.listeners]
+        parents = [process_status(int(status[1])) for status in listeners]
+        return sum(int(ticks) for status in listeners + parents for ticks in status[11:15]) / TICKS
+
+    def dead_hosts(self, count: int, stack: ExitStack) -> list[str]:
+        """Names of known hosts that, in turn, refuse connections, drop packets, and accept but never answer."""
+        port = self.hosts[0].port
+        addresses = [f"127.2.0.{number + 1}" for number in range(count)]
+        for address in addresses[1::3]:
+            # Linux drops new connections while the backlog is full.
+            stack.enter_context(socket.create_server((address, port), backlog=0))
+            stack.enter_context(socket.create_connection((address, port)))
+        for address in addresses[2::3]:
+            stack.enter_context(socket.create_server((address, port)))
         with self.known_hosts.open("a") as known:
-            known.write(f"[127.2.0.*]:{self.hosts[0].port} {self.key.with_suffix('.pub').read_text()}")
-        return names
+            known.write(f"[127.2.0.*]:{port} {self.key.with_suffix('.pub').read_text()}")
+        return [f"{address}:{port}" for address in addresses]
 
     def settings(self, groups: dict[str, list[str]], runbook: str) -> Json:
         """Sections of tasuki.yml with the runner `fleet`, in which each group of hosts has its name as a tag."""

@@ -8,10 +8,10 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
-from comparison import Options, compare, expect, timed
+from comparison import Options, Side, compare, expect, print_table, timed
 from fleet import OWN_RECORD, USER, Fleet, Host, ssh_fleet
 from playbooks import Ansible
-from processes import await_value
+from processes import await_value, machine_cpu_seconds
 from tasuki_server import Json, TasukiServer, runbook, tasuki_server
 
 Work = Callable[[], object]
@@ -43,7 +43,10 @@ def every_host(script: str, undo: object, **pace: object) -> dict[str, str]:
 
 def with_tasuki(server: TasukiServer, hosts: list[Host]) -> Json:
     """Runs `every_host` on the group that is named after the number of its hosts."""
-    run = server.start("every-host", {"group": f"of-{len(hosts)}"})
+    return finish(server, server.start("every-host", {"group": f"of-{len(hosts)}"}), hosts)
+
+
+def finish(server: TasukiServer, run: str, hosts: list[Host]) -> Json:
     server.approve(run)
     # Asking for the run many times a second would load the server as no user does.
     await_value(f"the scripts of {run}", lambda: all(host.record.exists() for host in reversed(hosts)))
@@ -102,6 +105,15 @@ def checked(work: Work, fleet: Fleet, hosts: list[Host], folder: Path) -> float:
     return seconds
 
 
+def metered(name: str, side: Side, fleet: Fleet, used: dict[str, tuple[str, ...]]) -> float:
+    """Notes how the processor time of the latest round was divided."""
+    machine, hosts = machine_cpu_seconds(), fleet.cpu_seconds()
+    seconds = side()
+    machine, hosts = machine_cpu_seconds() - machine, fleet.cpu_seconds() - hosts
+    used[name] = (name, f"{hosts:.1f}", f"{machine - hosts:.1f}")
+    return seconds
+
+
 def run(options: Options) -> None:
     """Tasuki's first warm-up round is its first run after a start. The larger size needs no further one."""
     with ssh_fleet(options.folder / "hosts", max(SIZES)) as fleet:
@@ -116,5 +128,10 @@ def run(options: Options) -> None:
                     "Ansible, `shell`": prepare_ansible("shell", fleet, hosts, options.folder),
                     "`ssh`": partial(with_ssh, fleet, hosts, options.folder),
                 }
-                sides = {name: partial(checked, work, fleet, hosts, options.folder) for name, work in works.items()}
+                used: dict[str, tuple[str, ...]] = {}
+                sides = {
+                    name: partial(metered, name, partial(checked, work, fleet, hosts, options.folder), fleet, used)
+                    for name, work in works.items()
+                }
                 compare(f"one script on {size} hosts", sides, options if size == SIZES[0] else replace(options, warm_ups=0))
+                print_table(("CPU seconds", "on the hosts", "elsewhere"), used.values())

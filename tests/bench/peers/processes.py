@@ -13,6 +13,7 @@ from typing import TypeVar
 
 T = TypeVar("T")
 PATIENCE = 900
+TICKS = os.sysconf("SC_CLK_TCK")
 PORTS = iter(random.sample(range(10_000, 20_000), 1_000))
 
 
@@ -42,6 +43,16 @@ def family(*pids: int) -> list[int]:
     for member in members:
         members += [child for child, parent in parents.items() if parent == member]
     return members
+
+
+def process_status(pid: int) -> list[str]:
+    """The fields of /proc/PID/stat after the program's name."""
+    return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+
+
+def machine_cpu_seconds() -> float:
+    user, nice, system, _idle, _waiting, hard, soft = map(int, Path("/proc/stat").read_text().split()[1:8])
+    return (user + nice + system + hard + soft) / TICKS
 
 
 def kill_family(pid: int) -> None:

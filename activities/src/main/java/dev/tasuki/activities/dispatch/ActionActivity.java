@@ -1,10 +1,7 @@
 package dev.tasuki.activities.dispatch;
 
-import dev.tasuki.activities.trust.Caller;
-import dev.tasuki.activities.trust.ContractUse;
 import dev.tasuki.activities.trust.Credentials;
 import dev.tasuki.activity.ActionHandler;
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.DetachedHandler;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
@@ -12,26 +9,16 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.declared.DeclaredAction;
-import dev.tasuki.catalogue.http.HttpRequest;
-import dev.tasuki.catalogue.script.ListHosts;
-import dev.tasuki.catalogue.script.ReadScript;
-import dev.tasuki.catalogue.script.RunScript;
-import dev.tasuki.incidents.text.Bookkeeping;
-import dev.tasuki.problem.ErrorCategory;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ActionPhase;
-import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.protocol.activity.NextAnswer;
 import dev.tasuki.protocol.activity.SharedAnswer;
 import dev.tasuki.protocol.activity.SharedCall;
 import dev.tasuki.protocol.journal.Journal;
-import dev.tasuki.protocol.journal.SignedEntries;
 import dev.tasuki.protocol.telemetry.LogFields;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.trust.Proven;
-import dev.tasuki.values.message.Text;
 import io.temporal.activity.Activity;
 import io.temporal.activity.DynamicActivity;
 import io.temporal.common.converter.EncodedValues;
@@ -42,7 +29,6 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -54,8 +40,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ActionActivity implements DynamicActivity {
   private static final Logger LOG = LoggerFactory.getLogger(ActionActivity.class);
-  private static final Set<String> OF_THE_TARGET =
-      Set.of(HttpRequest.NAME, RunScript.NAME, ReadScript.NAME, ListHosts.NAME);
 
   /** A read has no heartbeat timeout, but learns of its cancellation only from a heartbeat. */
   private static final Duration HEARTBEAT_OF_A_READ = Duration.ofSeconds(10);
@@ -181,7 +165,10 @@ public final class ActionActivity implements DynamicActivity {
         .code()
         .forEach(
             (name, digest) ->
-                code.put(name, credentials.code(shared.calls().getFirst(), digest, caller(task))));
+                code.put(
+                    name,
+                    credentials.code(
+                        shared.calls().getFirst(), digest, CallVerifier.caller(task))));
     return shared.calls().stream()
         .map(
             call -> {
@@ -190,11 +177,6 @@ public final class ActionActivity implements DynamicActivity {
               return call.withInput(input);
             })
         .toList();
-  }
-
-  private static Caller caller(ActivityTask task) {
-    return task.caller()
-        .orElseThrow(() -> new RunbookException(RunbookError.RUN_UNPROVEN, Text.of("call.no-run")));
   }
 
   /** Runs the follow-up reads, and adds the results of those that finish in time. */
@@ -241,10 +223,14 @@ public final class ActionActivity implements DynamicActivity {
       ActionHandler<?, ?> handler, ActionPhase phase, ActivityTask task, ActionCall call) {
     String name = phase.activityOf(handler.contract().name());
     RequiredProof proof = RequiredProof.of(phase, handler, call, changes(handler, call));
-    Proven proven = check(handler, call, phase, proof, task);
+    Proven proven =
+        new CallVerifier(credentials, journal, failures).check(handler, call, phase, proof, task);
     Switches.Change change =
         new Switches.Change(
-            call, proven.aside(), place(handler, call) != TargetKind.NONE, proven.requester());
+            call,
+            proven.aside(),
+            CallVerifier.place(handler, call) != TargetKind.NONE,
+            proven.requester());
     TemporalAttempt.Pass pass =
         sent -> {
           if (proof == RequiredProof.CHANGE) {
@@ -319,78 +305,6 @@ public final class ActionActivity implements DynamicActivity {
     }
   }
 
-  /** Verifies the call. No request or heartbeat is sent for a call that fails verification. */
-  private Proven check(
-      ActionHandler<?, ?> handler,
-      ActionCall call,
-      ActionPhase phase,
-      RequiredProof proof,
-      ActivityTask task) {
-    String name = phase.activityOf(handler.contract().name());
-    boolean changes = proof == RequiredProof.CHANGE;
-    try {
-      ContractFacts facts = handler.contract().facts(call.input());
-      Caller caller = caller(task);
-      credentials.checkContract(call, handler.contract(), use(phase, call), caller);
-      TargetKind place = placeForRights(handler, call, changes);
-      if (place != TargetKind.NONE) {
-        credentials.checkTarget(call, place, changes, caller);
-      }
-      return switch (proof) {
-        case RUN -> credentials.checkRun(call, caller);
-        case STEP -> credentials.checkStep(call, facts, caller);
-        case APPROVED_READ, CHANGE -> {
-          Proven proven = credentials.checkChange(call, facts, caller);
-          if (phase != ActionPhase.PROBE) {
-            ApprovedFacts.checkImplementation(handler, call);
-          }
-          yield proven;
-        }
-      };
-    } catch (RuntimeException e) {
-      if (e instanceof RunbookException refused
-          && (refused.error().category() == ErrorCategory.DENIED
-              || refused.error() == RunbookError.APPROVAL_STALE)) {
-        LOG.warn(
-            "{}: {} of run \"{}\" refused: {}",
-            refused.error().id(),
-            name,
-            task.workflowId(),
-            refused.getMessage());
-        SignedEntries.refused(journal, task.workflowId(), refused);
-      }
-      throw failures.map(e, new FailureMapper.Progress(name, changes, false));
-    }
-  }
-
-  /**
-   * A change in another system, such as a commit or a silence, uses no identity of the step's
-   * target. It is made for that target all the same, so it needs the right to execute there.
-   */
-  private static TargetKind placeForRights(
-      ActionHandler<?, ?> handler, ActionCall call, boolean changes) {
-    TargetKind place = place(handler, call);
-    return place == TargetKind.NONE && changes && !Bookkeeping.is(handler.contract().name())
-        ? kindOfTarget(call)
-        : place;
-  }
-
-  /**
-   * A team's own APIs, runners, plug-ins and workflows are part of the step's target, for freezes
-   * and for who may work there.
-   */
-  private static TargetKind place(ActionHandler<?, ?> handler, ActionCall call) {
-    TargetKind declared = handler.contract().place();
-    boolean ofTheTarget =
-        OF_THE_TARGET.contains(handler.contract().name())
-            || (declared == TargetKind.NONE && ofTeam(handler));
-    return ofTheTarget ? kindOfTarget(call) : declared;
-  }
-
-  private static TargetKind kindOfTarget(ActionCall call) {
-    return call.target().kind().equals("cluster") ? TargetKind.CLUSTER : TargetKind.ACCOUNT;
-  }
-
   /**
    * Whether the call may make a change. With unknown constant inputs, the contract's base risk
    * applies.
@@ -425,15 +339,5 @@ public final class ActionActivity implements DynamicActivity {
         .interruptible(call.execution().isPresent() || ofTeam(handler))
         .numbered(task.attempt())
         .sharing(task.shared());
-  }
-
-  private static ContractUse use(ActionPhase phase, ActionCall call) {
-    boolean stopping =
-        call.execution().filter(one -> one.stage() == Execution.Stage.STOPPING).isPresent();
-    return switch (phase) {
-      case RELEASE -> ContractUse.STOP;
-      case FOLLOW -> stopping ? ContractUse.STOP : ContractUse.FOLLOW;
-      case ACT, LOOK, IDENTIFY, RESET_CHECK, PROBE, RESERVE, CLEAN_UP -> ContractUse.CALL;
-    };
   }
 }

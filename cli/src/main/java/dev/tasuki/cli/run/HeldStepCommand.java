@@ -77,10 +77,11 @@ abstract class HeldStepCommand extends OneRunCommand {
     List<HeldStep> all = page.view().open().held();
     if (step != null) {
       String wanted = step;
+      List<HeldStep> inside = inItem(page.view(), wanted);
       return all.stream()
           .filter(held -> held.path().equals(wanted))
           .findFirst()
-          .or(() -> inItem(page.view(), wanted))
+          .or(() -> inside.size() == 1 ? Optional.of(inside.getFirst()) : Optional.empty())
           .orElseThrow(
               () -> new CliException(ExitCode.NO, text("cli.held.not", wanted, names(all))));
     }
@@ -95,21 +96,14 @@ abstract class HeldStepCommand extends OneRunCommand {
         : wrongUsage("cli.held.many", names(all));
   }
 
-  /** The only held step of the loop item with this name or path. */
-  private static Optional<HeldStep> inItem(RunView run, String item) {
-    List<HeldStep> inside =
-        run.open().held().stream()
-            .filter(
-                held ->
-                    run.steps().stream()
-                        .anyMatch(
-                            it ->
-                                it.kind().equals("item")
-                                    && held.path().startsWith(it.path() + "/")
-                                    && (it.path().equals(item)
-                                        || it.title().equals(it.path() + " " + item))))
-            .toList();
-    return inside.size() == 1 ? Optional.of(inside.getFirst()) : Optional.empty();
+  /** The held steps of the loop item with this name or path. */
+  static List<HeldStep> inItem(RunView run, String item) {
+    return run.open().held().stream()
+        .filter(
+            held ->
+                run.steps().stream()
+                    .anyMatch(it -> it.isItem(item) && held.path().startsWith(it.path() + "/")))
+        .toList();
   }
 
   private static String names(List<HeldStep> all) {

@@ -2,24 +2,34 @@ package dev.tasuki.starter.run;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.namespace.replay.RunReplay;
+import dev.tasuki.workflows.run.RunOutcome;
+import io.temporal.api.common.v1.Payloads;
 import io.temporal.api.enums.v1.HistoryEventFilterType;
+import io.temporal.api.failure.v1.ApplicationFailureInfo;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.history.v1.WorkflowExecutionTerminatedEventAttributes;
 import io.temporal.api.workflowservice.v1.GetWorkflowExecutionHistoryRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowExecutionDescription;
 import io.temporal.common.interceptors.WorkerInterceptor;
+import io.temporal.payload.context.WorkflowSerializationContext;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Shows a run that Temporal has closed, without a worker. */
 public final class ClosedRuns {
+  private static final Logger LOG = LoggerFactory.getLogger(ClosedRuns.class);
+
   private final WorkflowClient client;
   private final RunReplay replay;
   private final JournaledAttempts journal;
@@ -62,6 +72,40 @@ public final class ClosedRuns {
                               Bounded.line(listed.id(), 200)),
                           e));
     }
+  }
+
+  /** The folded view that a run with a long loop leaves in its result. */
+  Optional<RunView> lastView(WorkflowExecutionDescription run) {
+    String id = run.getExecution().getWorkflowId();
+    try {
+      HistoryEvent end = closing(run);
+      Payloads result =
+          end.hasWorkflowExecutionFailedEventAttributes()
+              ? outcomeIn(
+                  end.getWorkflowExecutionFailedEventAttributes()
+                      .getFailure()
+                      .getApplicationFailureInfo())
+              : end.getWorkflowExecutionCompletedEventAttributes().getResult();
+      if (result.getPayloadsCount() == 0) {
+        return Optional.empty();
+      }
+      return client
+          .getOptions()
+          .getDataConverter()
+          .withContext(new WorkflowSerializationContext(client.getOptions().getNamespace(), id))
+          .fromPayloads(0, Optional.of(result), RunOutcome.class, RunOutcome.class)
+          .lastView();
+    } catch (RuntimeException e) {
+      LOG.debug("the result of {} cannot be read, so its history is replayed", id, e);
+      return Optional.empty();
+    }
+  }
+
+  /** A refused start has other details. */
+  private static Payloads outcomeIn(ApplicationFailureInfo failure) {
+    return failure.getType().equals(RunState.FAILED.word())
+        ? failure.getDetails()
+        : Payloads.getDefaultInstance();
   }
 
   /** The view as it is if the run came to its own end; otherwise with the end that Temporal has. */

@@ -1,7 +1,5 @@
 package dev.tasuki.starter.run;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
 import com.google.common.util.concurrent.Striped;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -13,7 +11,6 @@ import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.starter.run.listing.ListedRun;
-import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.lock.LockState;
@@ -30,21 +27,15 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import io.temporal.client.WorkflowExecutionDescription;
 import io.temporal.client.WorkflowOptions;
-import io.temporal.client.WorkflowQueryException;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowUpdateStage;
-import io.temporal.common.converter.DataConverter;
-import io.temporal.payload.context.WorkflowSerializationContext;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Starts, reads and updates a run in Temporal. Each call goes to its latest execution. */
 public final class TemporalRuns {
@@ -55,15 +46,10 @@ public final class TemporalRuns {
    */
   private static final int AT_ONCE = 1;
 
-  private static final Logger LOG = LoggerFactory.getLogger(TemporalRuns.class);
   private static final int LANES = 1_024;
   private static final Duration QUEUE = Duration.ofSeconds(30);
 
   private final Striped<Semaphore> lanes = Striped.lazyWeakSemaphore(LANES, AT_ONCE);
-
-  /** Folded views of ended executions, which never change, and cost a worker a whole replay. */
-  private final Cache<List<Object>, RunView> endedViews =
-      CacheBuilder.newBuilder().maximumSize(50).expireAfterWrite(Duration.ofMinutes(10)).build();
 
   private final WorkflowClient client;
   private final ScheduledExecutorService deadlines;
@@ -199,14 +185,6 @@ public final class TemporalRuns {
     return visibility;
   }
 
-  /** Decodes the payloads of this run. */
-  private DataConverter data(String id) {
-    return client
-        .getOptions()
-        .getDataConverter()
-        .withContext(new WorkflowSerializationContext(client.getOptions().getNamespace(), id));
-  }
-
   /**
    * How a run stands. One that is over needs no worker.
    *
@@ -229,61 +207,11 @@ public final class TemporalRuns {
    */
   public RunView view(String id, Optional<ItemSelection> items) {
     WorkflowExecutionDescription run = describe(id);
-    return switch (run.getStatus()) {
-      case WORKFLOW_EXECUTION_STATUS_TERMINATED, WORKFLOW_EXECUTION_STATUS_TIMED_OUT ->
-          closed.view(run, items.orElse(ItemSelection.SAMPLES));
-      case WORKFLOW_EXECUTION_STATUS_COMPLETED,
-          WORKFLOW_EXECUTION_STATUS_FAILED,
-          WORKFLOW_EXECUTION_STATUS_CANCELED ->
-          ofEnded(id, run, items);
-      default -> ofOpen(id, run, items);
-    };
-  }
-
-  /** A worker is asked first: it may be of a newer release, whose histories only it replays. */
-  private RunView ofEnded(
-      String id, WorkflowExecutionDescription run, Optional<ItemSelection> items) {
-    List<Object> key = List.of(run.getExecution().getRunId(), items);
-    RunView kept = endedViews.getIfPresent(key);
-    if (kept != null) {
-      return kept;
-    }
-    Optional<RunView> answer;
-    try {
-      answer = ask(id, items);
-    } catch (RunbookException unanswered) {
-      LOG.debug("no worker shows {}, so its history is replayed here", id, unanswered);
-      return closed.view(run, items.orElse(ItemSelection.SAMPLES));
-    }
-    RunView last = answer.orElseThrow(() -> noSuchItem(items));
-    if (last.state().ended() && last.leftOut().isPresent()) {
-      endedViews.put(key, last);
-    }
-    // What an interrupted run leaves uncertain may be in any of its items.
-    return last.state().ended() || last.leftOut().isEmpty()
-        ? closed.ended(run, last)
-        : closed.view(run, items.orElse(ItemSelection.SAMPLES));
-  }
-
-  private RunView ofOpen(
-      String id, WorkflowExecutionDescription run, Optional<ItemSelection> items) {
-    Optional<RunbookException> stalled =
-        FailedTasks.repeats(run) ? failedTasks.cause(run) : Optional.empty();
-    if (stalled.isPresent()) {
-      throw stalled.get();
-    }
-    try {
-      return LiveProgress.in(
-          ask(id, items).orElseThrow(() -> noSuchItem(items)),
-          run.getRawDescription().getPendingActivitiesList(),
-          data(id));
-    } catch (RunbookException e) {
-      throw causeOf(e, id).orElse(e);
-    }
+    return new ViewQueries(this, client, closed, failedTasks).of(id, run, items);
   }
 
   /** Why a workflow did not answer, if its history says that a worker cannot go on with it. */
-  private Optional<RunbookException> causeOf(RunbookException unanswered, String id) {
+  Optional<RunbookException> causeOf(RunbookException unanswered, String id) {
     if (unanswered.error() != RunbookError.NO_WORKER || Context.current().isCancelled()) {
       return Optional.empty();
     }
@@ -293,29 +221,6 @@ public final class TemporalRuns {
       unanswered.addSuppressed(e);
       return Optional.empty();
     }
-  }
-
-  private Optional<RunView> ask(String id, Optional<ItemSelection> items) {
-    Text unanswered = Text.of("no-worker.run");
-    if (items.isPresent()) {
-      try {
-        return Optional.ofNullable(
-            client
-                .newUntypedWorkflowStub(id)
-                .query(RunOperations.FOLDED_VIEW, RunView.class, items.get()));
-      } catch (WorkflowQueryException e) {
-        LOG.debug("the worker of {} gives no folded view, and may be of an earlier release", id, e);
-      } catch (RuntimeException e) {
-        throw TemporalFailures.ofWorker(e, id, unanswered);
-      }
-    }
-    return Optional.of(query(id, RunOperations.VIEW, RunView.class, unanswered));
-  }
-
-  private static RunbookException noSuchItem(Optional<ItemSelection> items) {
-    return new RunbookException(
-        RunbookError.USAGE_WRONG,
-        Text.of("items.no-such-item", Bounded.line(items.orElseThrow().item(), 100)));
   }
 
   /** The loop items on which a run can be run again. */
@@ -341,7 +246,7 @@ public final class TemporalRuns {
     return query(id, ReviewWorkflow.VIEW, ReviewView.class, Text.of("no-worker.review"));
   }
 
-  private <R> R query(String id, String name, Class<R> type, Text unanswered) {
+  <R> R query(String id, String name, Class<R> type, Text unanswered) {
     try {
       return client.newUntypedWorkflowStub(id).query(name, type);
     } catch (RuntimeException e) {

@@ -29,7 +29,8 @@ final class Choices {
           Fault.CALLS_SHARED,
           Command.RETRY_WITH_OTHER_INPUT,
           Command.PASS_FREEZE,
-          Command.SKIP_ITEM);
+          Command.SKIP_ITEM,
+          Command.SKIP_WAITING_ITEM);
 
   private final Optional<SplittableRandom> random;
   private final Map<String, String> written;

@@ -28,6 +28,7 @@ enum Command implements Deviation {
   PAUSE_RUN,
   PAUSE_TARGET,
   FREEZE,
+  SKIP_WAITING_ITEM,
   TAKE_LOCK;
 
   static final List<Command> AT_ANY_MOMENT = List.copyOf(EnumSet.range(ABORT_AND_UNDO, TAKE_LOCK));

@@ -59,6 +59,7 @@ record Interruptions(Scene scene, String run, int degree) {
         scene.engine.cancel(run);
         yield true;
       }
+      case SKIP_WAITING_ITEM -> scene.responders.skipWaitingItem(run, degree);
       case TAKE_LOCK -> scene.responders.takeLock(run);
       default -> scene.responders.abort(run, command == Command.ABORT_AND_UNDO);
     };

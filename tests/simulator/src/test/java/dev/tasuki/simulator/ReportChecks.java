@@ -19,6 +19,15 @@ import java.util.stream.Stream;
 record ReportChecks(Scene scene, RunView view) {
   void check(boolean wasLeft) {
     effects().forEach(this::checkTry);
+    for (StepId item : scene.statements.leftOut) {
+      require(
+          scene.targets.effects.stream()
+              .map(Effect::step)
+              .noneMatch(
+                  it -> it.run().equals(item.run()) && it.path().startsWith(item.path() + "/")),
+          "an item that was skipped as unchanged has an effect",
+          item);
+    }
     view.changes().stream()
         .filter(it -> it.outcome().equals(ChangeTry.FAILED) && !it.action().equals("run"))
         .forEach(

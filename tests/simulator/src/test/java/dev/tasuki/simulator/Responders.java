@@ -10,6 +10,7 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.TakeRecord;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.StepView;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
@@ -17,10 +18,14 @@ import dev.tasuki.runs.view.parts.OpenItems;
 import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -253,6 +258,37 @@ final class Responders {
                         scene.click(),
                         scene.now())))
         .isPresent();
+  }
+
+  /** Tries every item in turn, so the run must refuse those that have begun. */
+  boolean skipWaitingItem(String id, int from) {
+    Optional<Engine.Questions> asked = scene.engine.questions(id);
+    if (asked.isEmpty() || !(scene.engine instanceof SimulatedTemporal temporal)) {
+      return false;
+    }
+    List<StepView> steps =
+        new ArrayList<>(Objects.requireNonNull(temporal.runs.get(id)).interpreter().view().steps());
+    steps.removeIf(it -> !it.isItem(it.path()));
+    Collections.rotate(steps, from);
+    for (StepView item : steps) {
+      if (send(
+          new CommandRecord(
+              id,
+              asked.get().run().firstRunId(),
+              item.path(),
+              0,
+              WayOn.SKIP_ITEM,
+              false,
+              RESPONDER,
+              "not this one",
+              scene.click(),
+              scene.now()))) {
+        scene.statements.skipped.add(id);
+        scene.statements.leftOut.add(new StepId(id, item.path()));
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean send(CommandRecord order) {

@@ -44,6 +44,9 @@ final class Statements {
   /** The runs in which a responder has skipped a step. */
   final Set<String> skipped = new HashSet<>();
 
+  /** The loop items that were skipped while they were waiting. */
+  final Set<StepId> leftOut = new HashSet<>();
+
   /** By run, what was shown to the responder who ordered its rollback. */
   final Map<String, RollbackPreview> previews = new HashMap<>();
 

@@ -1,7 +1,9 @@
 package dev.tasuki.workflows.run;
 
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.values.json.PackedJson;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
@@ -18,6 +20,7 @@ import java.util.TreeMap;
  * @param left paths of the changes that could be taken back and were not
  * @param altered the parts of the outputs that come from altered results
  * @param caveat see {@link RunState#shown}
+ * @param packedView the last view of a run with a long loop, which would take long to replay
  */
 public record RunOutcome(
     RunState outcome,
@@ -26,7 +29,11 @@ public record RunOutcome(
     List<String> left,
     @Beside Text messageText,
     Optional<Alterations> altered,
-    Optional<String> caveat) {
+    Optional<String> caveat,
+    Optional<String> packedView) {
+  /** A longer one would make the end of a run wait for the payload store. */
+  private static final int LONGEST_VIEW = 40_000;
+
   public RunOutcome {
     messageText = Text.beside(message, messageText);
     outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
@@ -42,6 +49,7 @@ public record RunOutcome(
         List.of(),
         message,
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -53,6 +61,23 @@ public record RunOutcome(
         finish.left(),
         finish.message(),
         finish.alteredOutputs().ifAny(),
-        finish.caveat());
+        finish.caveat(),
+        Optional.empty());
+  }
+
+  RunOutcome withLastView(RunView folded) {
+    if (folded.leftOut().isEmpty()) {
+      return this;
+    }
+    String packed = PackedJson.pack(PackedJson.json(folded));
+    return packed.length() > LONGEST_VIEW
+        ? this
+        : new RunOutcome(
+            outcome, message, outputs, left, messageText, altered, caveat, Optional.of(packed));
+  }
+
+  /** The folded view of the run, if it has left one. */
+  public Optional<RunView> lastView() {
+    return packedView.map(it -> PackedJson.unpack(it, RunView.class));
   }
 }

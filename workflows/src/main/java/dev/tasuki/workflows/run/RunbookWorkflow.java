@@ -201,6 +201,9 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     RunOutcome end = outcome.orElseThrow();
     if (!WorkflowUnsafe.isReplaying()) {
       watcher.ended(end.outcome(), interpreter()::view);
+      if (interpreter().memory().isCarriedPacked()) {
+        end = end.withLastView(started.noted(interpreter().announced()));
+      }
     }
     if (end.outcome() == RunState.FAILED) {
       throw ApplicationFailure.newNonRetryableFailure(end.message(), end.outcome().word(), end);

@@ -20,6 +20,7 @@ import dev.tasuki.runbook.definition.OnTimeout;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
@@ -43,6 +44,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -271,5 +273,58 @@ final class FleetTest {
     assertThat(List.of(100, bytes - 1, bytes))
         .map(it -> JsonSize.isAtMost(view, it))
         .containsExactly(false, false, true);
+  }
+
+  @Test
+  void onlyAnItemThatWaitsInALoopThatHasBegunIsSkippedBeforeItsTurn() {
+    World world = World.of(fleet(6, 1, "", "")).reports(SCRIPT, DONE).reports(SCRIPT, FAILED).go();
+
+    assertThat(world.refusal(skip(world, "each.4"))).contains("before its loop has begun");
+    world.approve(World.HANAKO).send(skip(world, "each.4"));
+    for (String item : List.of("each.0", "each.1", "each.4")) {
+      assertThat(world.refusal(skip(world, item))).contains("cannot be skipped now");
+    }
+    assertThat(counts(world)).contains("1 skipped", "3 waiting");
+
+    world.pass(Duration.ofMinutes(61)).retry("each.1/s").askedAt("each", 2);
+    assertThat(world.view().open().approvals().getFirst().steps())
+        .extracting(CoveredStep::path)
+        .containsExactly("each.1/s", "each.2/s", "each.3/s", "each.5/s");
+    world.approve(World.HANAKO).ended(RunState.DONE);
+    assertThat(world.ran()).contains("each.5/s").doesNotContain("each.4/s");
+    assertThat(world.view().result().english()).contains("5 of 6", "h4 was skipped by");
+  }
+
+  private static CommandRecord skip(World world, String item) {
+    RunView run = world.view();
+    return new CommandRecord(
+        run.id(),
+        run.start().firstRunId(),
+        item,
+        0,
+        WayOn.SKIP_ITEM,
+        false,
+        World.HANAKO,
+        "busy",
+        UUID.randomUUID().toString(),
+        World.BEGIN);
+  }
+
+  @Test
+  void aRequestWithTooManyStepsOrValuesIsHeldBeforeAnyChange() {
+    Step[] many =
+        IntStream.range(0, 9).mapToObj(it -> action("next" + it, "uncordon")).toArray(Step[]::new);
+    Step large = with(action("next", "uncordon"), "node", "long ".repeat(10_000));
+
+    assertThat(World.of(fleet(1000, 1, "", "", many)).go().hasRan().view().open().held())
+        .singleElement()
+        .extracting(HeldStep::why)
+        .asString()
+        .contains("at most 10,000 steps");
+    assertThat(World.of(fleet(100, 1, "", "", large)).go().hasRan().view().open().held())
+        .singleElement()
+        .extracting(HeldStep::why)
+        .asString()
+        .contains("4 MB");
   }
 }

@@ -1,11 +1,10 @@
 package dev.tasuki.activities.script.ssh;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
@@ -22,14 +21,15 @@ final class IdleSessions {
    */
   private static final Duration OLDEST = Duration.ofMinutes(5);
 
-  private final Queue<Idle> idle = new ConcurrentLinkedQueue<>();
+  private final ListMultimap<SshRoute, Idle> idle = ArrayListMultimap.create();
 
   /** The time tells apart two idle periods of one session. */
-  private record Idle(SshRoute route, StrictSession session, long since) {}
+  private record Idle(StrictSession session, long since) {}
 
-  Optional<StrictSession> take(SshRoute route) {
-    for (Idle one : List.copyOf(idle)) {
-      if (one.route().equals(route) && idle.remove(one) && one.session().isOpen()) {
+  synchronized Optional<StrictSession> take(SshRoute route) {
+    while (idle.containsKey(route)) {
+      Idle one = idle.get(route).removeFirst();
+      if (one.session().isOpen()) {
         return Optional.of(one.session());
       }
     }
@@ -41,13 +41,19 @@ final class IdleSessions {
       session.close(true);
       return;
     }
-    Idle one = new Idle(route, session, System.nanoTime());
-    idle.add(one);
+    Idle one = new Idle(session, System.nanoTime());
+    synchronized (this) {
+      idle.put(route, one);
+    }
     AFTER_IDLE_TIME.execute(
         () -> {
-          if (idle.remove(one)) {
+          if (remove(route, one)) {
             session.close(true);
           }
         });
+  }
+
+  private synchronized boolean remove(SshRoute route, Idle one) {
+    return idle.remove(route, one);
   }
 }

@@ -30,7 +30,7 @@ class GatePoliciesTest {
       policy:
         gates:
           - { risks: [disruptive], environments: [staging], approvers: ["@sre", "@dba"], expires: 5m }
-          - { risks: [disruptive, dangerous], approvers: ["@owner"], number: 2, valid-for: 10m }
+          - { risks: [disruptive, dangerous], approvers: ["@owner"], number: 2, valid-for: 10m, rollout-limit: 2h }
       """;
 
   @TempDir Path folder;
@@ -175,5 +175,13 @@ class GatePoliciesTest {
       Risk risk, String environment, String owner, String... approvers) {
     Target target = new Target("prod-a", "cluster", "", "", environment, owner);
     return new GateRequest("node-replace", "replace", risk, target, List.of(approvers));
+  }
+
+  @Test
+  void aRuleCanLimitTheApprovalOfARollout() throws IOException {
+    var policies = policies(POLICY);
+    assertThat(policies.of(request(Risk.DANGEROUS, "production", "@sre")).rolloutLimit())
+        .contains(Duration.ofHours(2));
+    assertThat(policies.of(request(Risk.DISRUPTIVE, "staging", "@sre")).rolloutLimit()).isEmpty();
   }
 }

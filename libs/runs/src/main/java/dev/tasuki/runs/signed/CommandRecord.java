@@ -12,7 +12,7 @@ import java.util.TreeMap;
  *     counts for no later run of the same id
  * @param step path of the held step; empty only for an abort of the whole run
  * @param revision how often this step has been held, as it was shown, from 1; 0 for an abort of the
- *     whole run
+ *     whole run, and to skip a loop item that still waits for its turn
  * @param undo only for {@link WayOn#ABORT}: unwind first ({@code --undo}) instead of leaving things
  *     ({@code --leave})
  * @param reason required for all but retry; at most 1,000 characters

@@ -258,4 +258,11 @@ public record RunView(
   public boolean reasonNamesRun() {
     return id.split(":", -1).length > PARTS_OF_AN_ID || RUN_ID.matcher(start.reason()).matches();
   }
+
+  /** The first loop item with this name or path that has not begun. */
+  public Optional<StepView> waitingItem(String named) {
+    return steps().stream()
+        .filter(it -> it.isItem(named) && it.state() == StepState.PENDING)
+        .findFirst();
+  }
 }

@@ -82,6 +82,11 @@ public record StepView(
     return untitled && action.isEmpty() && unnamed() && !state.bad();
   }
 
+  /** Whether this is the loop item with this name or path. */
+  public boolean isItem(String named) {
+    return kind.equals("item") && (path.equals(named) || title.equals(path + " " + named));
+  }
+
   boolean unnamed() {
     return UNNAMED.matcher(path).find();
   }

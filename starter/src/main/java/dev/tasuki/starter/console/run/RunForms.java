@@ -10,6 +10,7 @@ import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepView;
 import dev.tasuki.runs.view.asked.HeldCard;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
@@ -135,6 +136,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
                   .asking(reason(UserCommand.PAUSE)));
     }
     if (mayCommand()) {
+      run.waitingItem(visit.query().get("item")).map(this::skip).ifPresent(forms::addFirst);
       forms.add(
           about(
               abort(
@@ -147,6 +149,15 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
               0));
     }
     return forms;
+  }
+
+  private ActionForm skip(StepView item) {
+    return about(
+        ActionForm.of(UserCommand.SKIP_ITEM, text("asked.button.way.skip-item"))
+            .saying(text("asked.way.skip-item"))
+            .asking(reason(UserCommand.SKIP_ITEM)),
+        item.path(),
+        0);
   }
 
   private ActionForm way(HeldStep held, WayOn way) {

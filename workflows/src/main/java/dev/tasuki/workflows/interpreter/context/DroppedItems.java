@@ -48,8 +48,16 @@ public record DroppedItems(Run run) {
     run.over(
         node,
         step.mayHaveChanged() ? StepState.FAILED : StepState.SKIPPED,
-        Text.of("item.left-out"));
+        isSkippedBeforeItsTurn(node) ? step.detail() : Text.of("item.left-out"));
     return true;
+  }
+
+  /** Whether this is an item that a responder skipped while it was waiting. */
+  public boolean isSkippedBeforeItsTurn(Node node) {
+    StepMemory step = run.step(node);
+    return step.loop.dropped().isPresent()
+        && step.holds.skippedBy().isPresent()
+        && step.holds.count() == 0;
   }
 
   /** The state of a group in a dropped item, or of that item, once its steps have ended. */

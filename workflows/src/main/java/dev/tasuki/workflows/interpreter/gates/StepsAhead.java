@@ -71,7 +71,7 @@ final class StepsAhead {
   }
 
   private void collect(Node gate, Node node, List<Node> all) {
-    if (run.step(node).over() || !mayRun(gate, node)) {
+    if (run.step(node).over() || run.dropped.isSkippedBeforeItsTurn(node) || !mayRun(gate, node)) {
       return;
     }
     all.add(node);

@@ -17,7 +17,6 @@ import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.runs.view.parts.HeldStep;
-import dev.tasuki.runs.view.parts.WayPreview;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.attempts.Attempts;
@@ -76,7 +75,11 @@ public final class HeldSteps {
     if (run.memory.leaves() && (!abort || command.undo())) {
       throw new RunbookException(RunbookError.NOT_HELD, Text.of("order.already-leaving"));
     }
-    if (!(abort && command.step().isEmpty()) && !asksAgain(command)) {
+    if (skipsWaitingItem(command)) {
+      items.checkWaiting(run.tree.node(command.step()));
+      checkMayPassOver(command);
+      checkNoFields(command);
+    } else if (!(abort && command.step().isEmpty()) && !asksAgain(command)) {
       checkHeld(command);
     }
     if (!command.wayOn().retries() && command.reason().isBlank()) {
@@ -101,11 +104,6 @@ public final class HeldSteps {
         && !run.holds().containsKey(command.step());
   }
 
-  /** A step can still be held while the {@code finally} of another one runs. */
-  private boolean endsWithoutRollback() {
-    return run.memory.ending.filter(it -> !it.undo()).isPresent();
-  }
-
   private boolean unknownAt(String path) {
     return run.tree.find(path).map(n -> run.step(n).tries.unknown() && !n.aside()).orElse(false);
   }
@@ -122,7 +120,7 @@ public final class HeldSteps {
           RunbookError.NOT_HELD,
           Text.of("order.held-again", command.step(), hold.get().revision(), command.revision()));
     }
-    if (command.wayOn() == WayOn.UNDO && endsWithoutRollback()) {
+    if (command.wayOn() == WayOn.UNDO && run.memory.endsWithoutRollback()) {
       throw new RunbookException(RunbookError.NOT_HELD, Text.of("order.ends-without-rollback"));
     }
     if (command.wayOn() == WayOn.CLOSE) {
@@ -145,28 +143,38 @@ public final class HeldSteps {
         command.wayOn() == WayOn.SKIP
             || command.wayOn() == WayOn.SKIP_ITEM
             || (command.wayOn() == WayOn.DONE && !hold.get().unknown());
-    if (passesOver && verifies(command.step())) {
-      boolean approver =
-          run.memory.gates.values().stream()
-              .flatMap(g -> g.policy.stream())
-              .allMatch(p -> Quorum.mayDecide(p, command.person()));
-      if (!approver) {
-        throw new RunbookException(
-            RunbookError.NOT_APPROVER,
-            Text.of("order.verification-needs-approver", command.step()));
-      }
+    if (passesOver) {
+      checkMayPassOver(command);
     }
     Node node = run.tree.node(command.step());
     switch (command.wayOn()) {
       case RETRY -> retries.check(node, hold.get(), command);
       case DONE -> byHand.check(node, hold.get(), command);
-      case SKIP, UNDO, ABORT, PASS, CLOSE, SKIP_ITEM, RETRY_FAILED -> {
-        if (!command.fields().isEmpty()) {
-          throw new RunbookException(
-              RunbookError.PARAMETER_INVALID,
-              Text.of("order.fields-not-taken", command.wayOn().word(), command.fields().keySet()));
-        }
-      }
+      case SKIP, UNDO, ABORT, PASS, CLOSE, SKIP_ITEM, RETRY_FAILED -> checkNoFields(command);
+    }
+  }
+
+  private boolean skipsWaitingItem(CommandRecord command) {
+    return command.wayOn() == WayOn.SKIP_ITEM
+        && command.revision() == 0
+        && run.tree.find(command.step()).filter(Node::item).isPresent();
+  }
+
+  private void checkMayPassOver(CommandRecord command) {
+    if (verifies(command.step())
+        && !run.memory.gates.values().stream()
+            .flatMap(gate -> gate.policy.stream())
+            .allMatch(policy -> Quorum.mayDecide(policy, command.person()))) {
+      throw new RunbookException(
+          RunbookError.NOT_APPROVER, Text.of("order.verification-needs-approver", command.step()));
+    }
+  }
+
+  private static void checkNoFields(CommandRecord command) {
+    if (!command.fields().isEmpty()) {
+      throw new RunbookException(
+          RunbookError.PARAMETER_INVALID,
+          Text.of("order.fields-not-taken", command.wayOn().word(), command.fields().keySet()));
     }
   }
 
@@ -338,65 +346,14 @@ public final class HeldSteps {
   public List<HeldStep> shown(Predicate<Node> wanted) {
     List<Node> nodes = run.holds().keySet().stream().map(run.tree::node).filter(wanted).toList();
     Set<Node> latest = nodes.isEmpty() ? Collections.emptySet() : offeringRetryOfAll();
+    HoldOffers offers = new HoldOffers(run, attempts, heldInputs, closing, items);
     return nodes.stream()
-        .map(it -> held(it, run.step(it).holds.current().orElseThrow(), latest.contains(it)))
+        .map(it -> offers.of(it, run.step(it).holds.current().orElseThrow(), latest.contains(it)))
         .toList();
   }
 
   /** As {@link ItemCommands#offeringRetryOfAll}. */
   public Set<Node> offeringRetryOfAll() {
     return items.offeringRetryOfAll();
-  }
-
-  private static WayPreview preview(WayOn way, Text says) {
-    return new WayPreview(way.word(), says.english(), says);
-  }
-
-  private HeldStep held(Node node, Hold hold, boolean retriesAll) {
-    boolean action = node.step instanceof Step.Action;
-    Optional<Text> warned =
-        new RetryPreviews(run, attempts)
-            .secondEffect(node)
-            .map(change -> Text.of("retry.repeats", hold.whyText(), change.path))
-            .or(() -> new OlderRules(run).warning(node, hold));
-    Optional<Text> why =
-        closing
-            .advice()
-            .map(advice -> Text.of("close.held", advice, warned.orElse(hold.whyText())))
-            .or(() -> warned);
-    List<WayOn> ways = new ArrayList<>(hold.ways());
-    if (endsWithoutRollback() && run.memory.follows(RuleChange.RESULT_COMES_FROM_THE_CHANGES)) {
-      ways.remove(WayOn.UNDO);
-    }
-    List<WayPreview> previews = new ArrayList<>();
-    if (items.mayBeSkipped(node)) {
-      ways.add(Math.max(ways.indexOf(WayOn.RETRY), ways.indexOf(WayOn.SKIP)) + 1, WayOn.SKIP_ITEM);
-      previews.add(preview(WayOn.SKIP_ITEM, items.previewOfSkip(node)));
-    }
-    if (retriesAll) {
-      ways.addFirst(WayOn.RETRY_FAILED);
-      previews.add(preview(WayOn.RETRY_FAILED, items.previewOfRetry(node)));
-    }
-    if (closing.advised()) {
-      ways.addFirst(WayOn.CLOSE);
-    }
-    return new HeldStep(
-        node.path,
-        hold.revision(),
-        why.map(Text::english).orElse(hold.why()),
-        hold.code().id(),
-        hold.unknown(),
-        ways,
-        hold.since(),
-        node.step instanceof Step.Action own ? own.action() : "",
-        action ? heldInputs.input(node) : new TreeMap<>(),
-        hold.ways().contains(WayOn.RETRY) ? heldInputs.changeable(node, hold) : List.of(),
-        heldInputs.needed(node, hold),
-        HeldInputs.proofNeeded(hold),
-        why.orElse(hold.whyText()),
-        ways.contains(WayOn.RETRY)
-            ? Optional.of(new RetryPreviews(run, attempts).of(node, hold))
-            : Optional.empty(),
-        previews);
   }
 }

@@ -1,5 +1,7 @@
 package dev.tasuki.workflows.interpreter.holds;
 
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.WayOn;
@@ -48,6 +50,36 @@ record ItemCommands(Run run, Attempts attempts, Retries retries) {
             .noneMatch(it -> run.step(it).tries.unknown());
   }
 
+  /** Only after a loop's first item has begun does a path always mean the same item. */
+  void checkWaiting(Node item) {
+    Node loop = item.around().orElseThrow();
+    String name = run.templates.nameOrPath(item);
+    if (!run.memory.follows(RuleChange.ITEMS_TAKE_COMMANDS)
+        || run.memory.ending.isPresent()
+        || item.aside()
+        || run.step(item).over()
+        || run.step(item).inside.entered()
+        || run.dropped.around(item).isPresent()) {
+      throw new RunbookException(RunbookError.NOT_HELD, Text.of("item.not-waiting", name));
+    }
+    if (!run.step(loop.children.getFirst()).inside.entered()) {
+      throw new RunbookException(RunbookError.NOT_HELD, Text.of("item.loop-not-begun", name));
+    }
+  }
+
+  /** The item ends when its turn comes. */
+  private Text skipWaiting(Node item, CommandRecord command) {
+    run.step(item).loop.drop(LoopMemory.Dropped.SKIPPED);
+    run.step(item).holds.skip(command.person().name());
+    run.step(item).say(skippedBy(command));
+    return Text.join(
+        " ", Text.of("item.skipped"), Text.of("item.nothing-ran", run.templates.nameOrPath(item)));
+  }
+
+  private static Text skippedBy(CommandRecord command) {
+    return Text.of("order.skipped", command.person().name() + ": " + command.reason());
+  }
+
   /** A retry that repeats a successful change needs a command of its own. */
   boolean mayBeRetried(Node node) {
     return hasFailedInAnItem(node) && new RetryPreviews(run, attempts).secondEffect(node).isEmpty();
@@ -74,16 +106,16 @@ record ItemCommands(Run run, Attempts attempts, Retries retries) {
   }
 
   Text skip(Node node, CommandRecord command) {
+    if (run.step(node).holds.current().isEmpty()) {
+      return skipWaiting(node, command);
+    }
     Text preview = previewOfSkip(node);
     Node item = node.items().getFirst();
     run.step(item).loop.drop(LoopMemory.Dropped.SKIPPED);
     for (Node inside : item.withInner()) {
       if (hasFailedInAnItem(inside)) {
         run.step(inside).holds.skip(command.person().name());
-        run.over(
-            inside,
-            StepState.SKIPPED,
-            Text.of("order.skipped", command.person().name() + ": " + command.reason()));
+        run.over(inside, StepState.SKIPPED, skippedBy(command));
       }
     }
     return Text.join(" ", Text.of("item.skipped"), preview);

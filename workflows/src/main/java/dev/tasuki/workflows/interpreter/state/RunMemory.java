@@ -278,4 +278,9 @@ public final class RunMemory {
     rules.semantics = semantics;
     return rules;
   }
+
+  /** A step can then still be held while the {@code finally} of another one runs. */
+  public boolean endsWithoutRollback() {
+    return ending.filter(it -> !it.undo()).isPresent();
+  }
 }

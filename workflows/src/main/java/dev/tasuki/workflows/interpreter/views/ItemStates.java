@@ -116,7 +116,7 @@ final class ItemStates {
 
   /** The item's failure, or the output of its last script. */
   Text detail(Standing standing) {
-    if (standing.step != standing.item) {
+    if (standing.step != standing.item || run.dropped.isSkippedBeforeItsTurn(standing.item)) {
       Text why = run.step(standing.step).detail();
       return undos.get(standing.step.path) == UndoState.DEBT ? Text.of("view.undo.debt") : why;
     }

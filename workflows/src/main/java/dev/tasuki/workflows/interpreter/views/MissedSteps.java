@@ -63,7 +63,9 @@ record MissedSteps(Run run) {
     if (step.holds.skippedBy().isPresent()) {
       boolean frozen = step.error().equals(Optional.of(RunbookError.FROZEN));
       return Text.of(
-          frozen ? "result.skipped" : "result.failed-and-skipped",
+          frozen || run.dropped.isSkippedBeforeItsTurn(node)
+              ? "result.skipped"
+              : "result.failed-and-skipped",
           name,
           step.holds.skippedBy().get());
     }
@@ -81,7 +83,8 @@ record MissedSteps(Run run) {
       return !(node.step instanceof Step.Action && run.facts(node).onlyNotifies())
           || run.dropped.around(node).isPresent();
     }
-    if (step.loop.dropped().equals(Optional.of(LoopMemory.Dropped.TOLERATED))) {
+    if (step.loop.dropped().equals(Optional.of(LoopMemory.Dropped.TOLERATED))
+        || run.dropped.isSkippedBeforeItsTurn(node)) {
       return true;
     }
     if (step.child.incomplete()) {

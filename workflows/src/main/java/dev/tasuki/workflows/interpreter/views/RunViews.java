@@ -1,10 +1,7 @@
 package dev.tasuki.workflows.interpreter.views;
 
-import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.Step;
-import dev.tasuki.runs.pause.Pause;
-import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.FixOrigin;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.Rerun;
@@ -29,21 +26,15 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.values.type.Values;
 import dev.tasuki.workflows.interpreter.context.ChangeList;
-import dev.tasuki.workflows.interpreter.context.LeftOpenWarnings;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
-import dev.tasuki.workflows.interpreter.context.ValueText;
 import dev.tasuki.workflows.interpreter.forms.Forms;
 import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
 import dev.tasuki.workflows.interpreter.holds.HeldSteps;
-import dev.tasuki.workflows.interpreter.state.FormMemory;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
-import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
-import dev.tasuki.workflows.interpreter.state.StepMemory;
-import dev.tasuki.workflows.interpreter.state.StepPhase;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,17 +44,13 @@ import java.util.function.Predicate;
 /** Builds the views of a run from its memory. */
 public final class RunViews {
 
-  private static final Comparator<Node> UNDOING_FIRST =
-      Comparator.comparing((Node node) -> !node.unwinding())
-          .thenComparingInt(Node::order)
-          .thenComparing(node -> node.path);
-
   private final Run run;
   private final RequestViews requests;
   private final LoopViews loops;
   private final Forms forms;
   private final HeldSteps heldSteps;
   private final StepViews steps;
+  private final RunHeadline headline;
   private final ChangeViews changes;
 
   public RunViews(Run run, Gatekeeper gates, Forms forms, HeldSteps heldSteps) {
@@ -72,58 +59,9 @@ public final class RunViews {
     this.loops = new LoopViews(run);
     this.forms = forms;
     this.heldSteps = heldSteps;
+    this.headline = new RunHeadline(run);
     this.steps = new StepViews(run);
     this.changes = new ChangeViews(run);
-  }
-
-  private RunState state() {
-    RunMemory memory = run.memory;
-    if (memory.outcome.isPresent()) {
-      return memory.outcome.get();
-    }
-    if (run.paused()) {
-      return RunState.PAUSED;
-    }
-    if (!run.holds().isEmpty() && (memory.ending.isEmpty() || settledButHeld())) {
-      return RunState.HELD;
-    }
-    if (stopped().isPresent()) {
-      return RunState.PAUSED;
-    }
-    if (memory.ending.isPresent()) {
-      return memory.ending.get().undo() ? RunState.UNDOING : RunState.RUNNING;
-    }
-    boolean asks =
-        memory.gates.values().stream().anyMatch(g -> g.state == GateMemory.State.OPEN)
-            || memory.forms.values().stream().anyMatch(f -> f.state == FormMemory.State.OPEN);
-    boolean works = memory.pending.values().stream().anyMatch(p -> p.purpose().works());
-    return asks || (!works && !memory.pending.isEmpty()) ? RunState.WAITING : RunState.RUNNING;
-  }
-
-  /** Returns a step that a pause blocks. */
-  private Optional<StepMemory> stopped() {
-    return run.memory.steps.values().stream()
-        .filter(step -> step.phase() instanceof StepPhase.Switched)
-        .filter(
-            step ->
-                step.time.standstill().filter(by -> by.kind() == Standstill.Kind.PAUSE).isPresent())
-        .findFirst();
-  }
-
-  private Text paused() {
-    Text why =
-        run.memory
-            .pause
-            .map(Pause::withWayOn)
-            .or(() -> stopped().map(StepMemory::detail))
-            .orElse(Text.EMPTY);
-    boolean undo = run.memory.ending.filter(RunMemory.Ending::undo).isPresent();
-    return Text.of("paused.now", undo ? Text.of("pause.undo-follows", why) : why);
-  }
-
-  /** Whether a run that is ending has nothing in progress, and so waits for a responder. */
-  private boolean settledButHeld() {
-    return run.memory.pending.isEmpty();
   }
 
   /** The items that wait for users, computed once per view. */
@@ -200,7 +138,8 @@ public final class RunViews {
             () ->
                 run.tree.body().stream()
                     .filter(it -> it.item() && run.templates.itemName(it).equals(selection.item()))
-                    .findFirst())
+                    // Several loops may go over the same hosts.
+                    .min(Comparator.comparing(it -> run.step(it).over())))
         .map(
             focus ->
                 view(
@@ -219,7 +158,7 @@ public final class RunViews {
     List<Node> wanted = new ArrayList<>(Fold.needingAttention(run, heldSteps.offeringRetryOfAll()));
     wanted.addAll(RequestViews.samples(asked));
     if (asked.isEmpty() && run.holds().isEmpty()) {
-      active().ifPresent(wanted::add);
+      headline.active().ifPresent(wanted::add);
     }
     return Fold.around(run, wanted, true);
   }
@@ -288,7 +227,9 @@ public final class RunViews {
     Open open = open(asked, fold, List.of());
     StepViews.Window window =
         steps.around(
-            fold, open.first().flatMap(run.tree::find).or(this::active), open.first().isPresent());
+            fold,
+            open.first().flatMap(run.tree::find).or(headline::active),
+            open.first().isPresent());
     RunView view =
         view(
             open, changes.of(run.changes.among(stack.subList(from, stack.size()))), window.steps());
@@ -300,10 +241,11 @@ public final class RunViews {
   }
 
   private RunView view(Open open, List<RunChange> changes, List<StepView> shown) {
-    RunState state = state();
+    RunState state = headline.state();
     StartRecord start = run.start.body();
-    Text wrong = wrong(open);
-    Text now = now(open, state);
+    OpenItems items = items(open);
+    Text wrong = headline.wrong(items);
+    Text now = headline.now(items, state);
     List<Text> notes = run.memory.notes();
     return new RunView(
         start.workflowId(),
@@ -312,93 +254,11 @@ public final class RunViews {
         start.target(),
         details(start),
         new RunProgress(state, run.memory.ended, wrong, now, notes),
-        items(open),
+        items,
         changes,
         shown,
         List.of(),
         results(start, state));
-  }
-
-  private Text wrong(Open open) {
-    List<Text> wrong = new ArrayList<>();
-    new LeftOpenWarnings(run).line().ifPresent(wrong::add);
-    run.start.body().alert().map(AlertOrigin::inWords).map(Text::literal).ifPresent(wrong::add);
-    run.alertOver().ifPresent(wrong::add);
-    open.holds().forEach(hold -> wrong.add(Text.join(": ", hold.path(), hold.whyText())));
-    if (run.memory.ending.isPresent() && !run.memory.ending.get().outcome().good()) {
-      wrong.add(
-          run.memory
-              .onceUndone
-              .filter(run.memory.message()::equals)
-              .orElse(run.memory.ending.get().messageText()));
-    }
-    return Run.cut(Text.join(" · ", wrong), 1000);
-  }
-
-  private Text now(Open open, RunState state) {
-    if (run.memory.outcome.isPresent()) {
-      return Text.of("now.ended", run.memory.outcome.get().word(), run.memory.message());
-    }
-    if (state == RunState.HELD && open.holds().isEmpty()) {
-      return Text.of("now.held-elsewhere", run.holds().size());
-    }
-    if (state == RunState.HELD) {
-      HeldStep first = open.holds().getFirst();
-      return Text.of("now.held", first.path(), String.join(", ", first.wayWords()));
-    }
-    if (state == RunState.PAUSED) {
-      return paused();
-    }
-    if (!open.approvalRequests().isEmpty()) {
-      OpenApproval first = open.approvalRequests().getFirst();
-      Text who = ValueText.approvers(first.missing());
-      return first.approved().isEmpty()
-          ? Text.of("now.awaits-approval", who, first.ask(), first.expires())
-          : Text.of(
-              "now.awaits-more-approvals",
-              first.given(),
-              first.approvals().size(),
-              who,
-              first.ask(),
-              first.expires());
-    }
-    if (!open.forms().isEmpty()) {
-      OpenForm first = open.forms().getFirst();
-      return Text.of("form.waiting", ValueText.anyOf(first.who()), first.promptText());
-    }
-    Optional<Text> locked =
-        run.memory.steps.values().stream()
-            .filter(step -> step.phase() instanceof StepPhase.Locking)
-            .map(StepMemory::detail)
-            .findFirst();
-    if (locked.isPresent() && state == RunState.WAITING) {
-      return locked.get();
-    }
-    if (active().isEmpty() && !run.memory.cleanUps.isEmpty()) {
-      return Text.of("left-open.cleaning");
-    }
-    return active()
-        .map(node -> Text.of(node.unwinding() ? "now.undoes" : "now.runs", doing(node)))
-        .orElse(Text.of("now.about-to-begin"));
-  }
-
-  private Text doing(Node node) {
-    StepMemory step = run.step(node);
-    String label = run.templates.label(node);
-    Text doing =
-        step.calls.total() > 1
-            ? Text.of("attempt.numbered", label, step.calls.total())
-            : Text.literal(label);
-    return step.detail().isEmpty() ? doing : Text.join(" · ", doing, step.detail());
-  }
-
-  /** The first step with pending work. Steps that are unwinding come first. */
-  private Optional<Node> active() {
-    return run.memory.pending.values().stream()
-        .filter(p -> p.purpose() != Purpose.GROUP_LATE)
-        .flatMap(p -> run.tree.find(p.path()).stream())
-        .filter(n -> !n.root())
-        .min(UNDOING_FIRST);
   }
 
   private List<RunLock> locks() {

@@ -160,10 +160,17 @@ final class Loops {
 
   /** Counts the items that occupy a slot. A parked item leaves its slot to others. */
   private long working(Node node) {
-    return open(node).stream()
-        .map(run::step)
-        .filter(item -> !item.over() && !item.loop.parked())
-        .count();
+    int working = 0;
+    for (Node item : node.children.subList(run.step(node).inside.cursor(), node.children.size())) {
+      StepMemory step = run.step(item);
+      if (!step.inside.entered()) {
+        break;
+      }
+      if (!step.over() && !step.loop.parked()) {
+        working++;
+      }
+    }
+    return working;
   }
 
   /** Counts the items that have failed or are held. */
