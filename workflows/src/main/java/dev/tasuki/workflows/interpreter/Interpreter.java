@@ -272,12 +272,17 @@ public final class Interpreter {
     run.orders.clear();
     if (run.memory.outcome.isEmpty()) {
       boolean open = run.memory.ending.isEmpty();
+      boolean stayed = !run.memory.leaves() && run.memory.follows(RuleChange.LEAVING_IS_FINAL);
       if (resting && event instanceof Event.TimerFired timer) {
         fired.add(timer);
       } else {
         take(event);
-        if (!resting || (open && run.memory.ending.isPresent())) {
-          go();
+        if (!resting
+            || (open && run.memory.ending.isPresent())
+            || (stayed && run.memory.leaves())) {
+          do {
+            go();
+          } while (run.turns.hasFreedAChange());
         }
       }
       attempts.startDueCleanUps();

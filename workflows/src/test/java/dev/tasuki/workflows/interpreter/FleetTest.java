@@ -327,4 +327,21 @@ final class FleetTest {
         .asString()
         .contains("4 MB");
   }
+
+  @Test
+  void aFailedItemStaysFailedDuringARollbackAndAFailedUndoSaysWhy() {
+    World world =
+        World.of(fleet(6, 1, "", "", action("next", "cordon")))
+            .reports(SCRIPT, DONE)
+            .reports(SCRIPT, FAILED)
+            .refuses("uncordon", RunbookError.TARGET_DENIED, "no right")
+            .go()
+            .approve(World.HANAKO);
+
+    world.send(world.order(WayOn.ABORT, "each.1/s", true));
+
+    assertThat(counts(world)).isEqualTo("2 failed, 0 done, 4 waiting");
+    assertThat(folded(world).loops().getFirst().groups())
+        .anyMatch(it -> it.detail().matches("UNDO FAILED: .*no right"));
+  }
 }

@@ -65,7 +65,10 @@ final class Resets {
     }
   }
 
-  /** Whether a forgotten run of this cleanup cannot cover a change, which was made only later. */
+  /**
+   * Whether a forgotten run of this cleanup may not cover a change, which was made later, or by
+   * hand at any time.
+   */
   boolean precedesItsChange(Node node) {
     if (!node.unwinding()
         || run.step(node).resets.open().isEmpty()
@@ -75,8 +78,10 @@ final class Resets {
     Node owner = node.origin.orElseThrow();
     return run.changes.all().stream()
         .map(ChangeList.ChangedStep::node)
+        .filter(it -> it.inside(owner))
+        .map(run::step)
         .anyMatch(
-            it -> it.inside(owner) && run.step(it).resets.sent().latest() > run.memory.lossNoticed);
+            it -> it.holds.doneByHand() || it.resets.sent().latest() > run.memory.lossNoticed);
   }
 
   /** Holds a repeatable step until a responder acknowledges the reset. */

@@ -18,6 +18,9 @@ public final class ChangeTurns {
   /** The paths of steps whose outcomes were unknown, some of which may be known by now. */
   private final SortedSet<String> mayBeUnknown;
 
+  /** Whether the current walk has deferred a change for an unknown outcome. */
+  private boolean deferred;
+
   ChangeTurns(Run run) {
     this.run = run;
     this.mayBeUnknown = new TreeSet<>(run.memory.steps.keySet());
@@ -41,6 +44,7 @@ public final class ChangeTurns {
     }
     Optional<Text> why =
         unknown().findFirst().map(other -> Text.of("turn.unknown-outcome", other.path));
+    deferred = deferred || why.isPresent();
     if (why.isEmpty()
         && !node.aside()
         && node.outwards().stream().anyMatch(it -> run.step(it).loop.parked())) {
@@ -48,6 +52,16 @@ public final class ChangeTurns {
     }
     why.ifPresentOrElse(step::defer, step::takeTurn);
     return why.isPresent();
+  }
+
+  /**
+   * Ends a walk. If a later branch has cleared the way for a deferred change, no event would wake
+   * it.
+   */
+  public boolean hasFreedAChange() {
+    boolean freed = deferred && run.memory.outcome.isEmpty() && unknown().findAny().isEmpty();
+    deferred = false;
+    return freed;
   }
 
   /** A held loop item keeps its turn during an unknown outcome, its guards or a {@code finally}. */

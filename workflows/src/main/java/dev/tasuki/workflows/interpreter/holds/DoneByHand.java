@@ -92,6 +92,9 @@ final class DoneByHand {
       step.tries.send(run.now);
     }
     step.tries.succeed(true);
+    if (run.memory.follows(RuleChange.PROBED_CLEANUP_COVERS_NO_LATER_CHANGE)) {
+      step.holds.doByHand();
+    }
     step.clearError();
     String proof = command.proof().isBlank() ? "" : " (" + command.proof() + ")";
     String said = command.person().name() + ": " + command.reason() + proof;

@@ -15,6 +15,17 @@ public final class HoldMemory {
   private boolean ordered;
   private Optional<String> reread = Optional.empty();
 
+  /** Whether a responder has answered a hold with {@code done}. */
+  private boolean doneByHand;
+
+  public boolean doneByHand() {
+    return doneByHand;
+  }
+
+  public void doByHand() {
+    doneByHand = true;
+  }
+
   public Optional<Hold> current() {
     return hold;
   }

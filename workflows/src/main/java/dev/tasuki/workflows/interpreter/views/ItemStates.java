@@ -12,6 +12,7 @@ import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.state.Hold;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +104,10 @@ final class ItemStates {
     if (step.holds.current().isPresent()) {
       return List.of(Hold.Kind.STEP, Hold.Kind.GROUP).contains(step.holds.current().get().kind());
     }
+    if (step.phase() instanceof StepPhase.Holding) {
+      // A rollback has closed its hold.
+      return true;
+    }
     boolean counts =
         run.tree.approvable(node)
             || node.step instanceof Step.Run
@@ -118,7 +123,7 @@ final class ItemStates {
   Text detail(Standing standing) {
     if (standing.step != standing.item || run.dropped.isSkippedBeforeItsTurn(standing.item)) {
       Text why = run.step(standing.step).detail();
-      return undos.get(standing.step.path) == UndoState.DEBT ? Text.of("view.undo.debt") : why;
+      return undos.get(standing.step.path) == UndoState.DEBT ? failedUndo(standing.step) : why;
     }
     if (standing.state != ItemState.DONE) {
       return Text.EMPTY;
@@ -132,6 +137,16 @@ final class ItemStates {
       }
     }
     return Text.EMPTY;
+  }
+
+  private Text failedUndo(Node change) {
+    return change.undo.stream()
+        .map(run::step)
+        .filter(it -> it.error().isPresent())
+        .map(it -> it.detail().argumentOf("run.undo-failed", 1).orElse(it.detail()))
+        .findFirst()
+        .map(why -> Text.join(": ", Text.of("view.undo.debt"), why))
+        .orElse(Text.of("view.undo.debt"));
   }
 
   static Text shortened(Text detail) {
