@@ -1,5 +1,6 @@
 package dev.tasuki.activity;
 
+import com.google.common.base.Splitter;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.ActionContract;
@@ -18,6 +19,8 @@ import java.util.TreeMap;
 
 /** Compares the approved facts with the target's current state. */
 public final class ApprovedFacts {
+  private static final String SETTINGS = ", settings ";
+
   private static final int SHOWN = 200;
 
   private ApprovedFacts() {}
@@ -117,8 +120,19 @@ public final class ApprovedFacts {
         .isPresent();
   }
 
+  /** Whether the approved facts name other settings, which may point to another system. */
+  public static boolean nameOtherSettings(ActionHandler<?, ?> handler, ActionCall call) {
+    return call.approvedFacts()
+        .map(facts -> facts.get(DeclaredAction.IMPLEMENTATION))
+        .map(
+            approved ->
+                Splitter.on(SETTINGS).splitToStream(approved.toString()).skip(1).findFirst())
+        .filter(settings -> !settings.equals(handler.settingsDigest()))
+        .isPresent();
+  }
+
   private static SortedMap<String, Object> implementation(ActionHandler<?, ?> handler) {
-    String settings = handler.settingsDigest().map(digest -> ", settings " + digest).orElse("");
+    String settings = handler.settingsDigest().map(digest -> SETTINGS + digest).orElse("");
     SortedMap<String, Object> fact = new TreeMap<>();
     DeclaredAction.ofTeam(handler.contract())
         .map(DeclaredAction::implementation)

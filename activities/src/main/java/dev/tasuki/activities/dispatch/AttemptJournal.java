@@ -115,11 +115,13 @@ final class AttemptJournal {
 
   /** A probe cannot rule out a forgotten attempt that used other inputs, settings or tokens. */
   ProbeAnswer probed(ProbeAnswer found, ActionHandler<?, ?> prober) {
+    ActionCall call = attempt.call();
+    // A loss of history can also take the note in which a known attempt has named its settings.
     boolean blind =
         found instanceof ProbeAnswer.DidNotHappen
-            && attempt.call().group() == ActionCall.ANY_GROUP
-            && (mayHaveHadOtherTokens()
-                || ApprovedFacts.nameOtherImplementation(prober, attempt.call()));
+            && (call.group() == ActionCall.ANY_GROUP
+                ? mayHaveHadOtherTokens() || ApprovedFacts.nameOtherImplementation(prober, call)
+                : ApprovedFacts.nameOtherSettings(prober, call));
     ProbeAnswer answer =
         blind ? new ProbeAnswer.CannotTell(Text.of("journal.other-attempt")) : found;
     var _ = stored(entries.probe(answer));
