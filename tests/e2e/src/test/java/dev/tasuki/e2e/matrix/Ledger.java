@@ -26,6 +26,7 @@ final class Ledger implements AutoCloseable {
   private final List<Entry> effects = new ArrayList<>();
   private final Set<String> tokens = new HashSet<>();
   private final Set<Entry> refused = ConcurrentHashMap.newKeySet();
+  private final Set<Entry> forbidden = ConcurrentHashMap.newKeySet();
   private final Set<Entry> failing = ConcurrentHashMap.newKeySet();
   private final List<Ask> changes = new CopyOnWriteArrayList<>();
   private final List<String> turns = new ArrayList<>();
@@ -63,6 +64,11 @@ final class Ledger implements AutoCloseable {
   /** Refuses to write this once, for sure and without any effect. */
   void refuseOnce(Entry entry) {
     refused.add(entry);
+  }
+
+  /** Also refuses a repeat, which follows if a busy worker loses the first refusal. */
+  void refuseAlways(Entry entry) {
+    forbidden.add(entry);
   }
 
   /** How often this step's change really happened. */
@@ -107,7 +113,8 @@ final class Ledger implements AutoCloseable {
       return Optional.empty();
     }
     turn(ask);
-    if (ask.what() == Ask.What.CHANGE && refused.remove(ask.entry())) {
+    if (ask.what() == Ask.What.CHANGE
+        && (refused.remove(ask.entry()) || forbidden.contains(ask.entry()))) {
       return Optional.of(new LoopbackHttp.Response(REFUSED, "text/plain", Content.of("no")));
     }
     String said =

@@ -51,6 +51,9 @@ record Plan(
   /** Prepares the ledger for a run. */
   void prepare(Ledger ledger, String run) {
     refused.ifPresent(entry -> ledger.refuseOnce(new Entry(run, entry)));
+    refused
+        .filter(entry -> !written.contains(entry))
+        .ifPresent(entry -> ledger.refuseAlways(new Entry(run, entry)));
     failing.ifPresent(entry -> ledger.failOnceLater(new Entry(run, entry)));
   }
 
