@@ -168,20 +168,22 @@ final class HandlerFactory {
       TasukiConfiguration configuration,
       Verifier verifier,
       WorkflowClient client,
-      IncidentsOfRuns incidents) {
+      IncidentsOfRuns incidents,
+      WorkerStanding standing) {
     GatePolicies policies = new GatePolicies(configuration);
     StepTargets places = new StepTargets(configuration);
     return new Trust(
-        verifier,
-        new TemporalHistories(client),
-        policies::of,
-        new CurrentApprovers(configuration)::of,
-        configuration.keys().history().flatMap(HistorySettings::requiredFrom),
-        places::find,
-        new PresentSeverities(configuration, incidents)::ofIncident,
-        new ReachableTargets(configuration),
-        TaskQueues.DEFAULT,
-        InstantSource.system());
+            verifier,
+            new TemporalHistories(client),
+            policies::of,
+            new CurrentApprovers(configuration)::of,
+            configuration.keys().history().flatMap(HistorySettings::requiredFrom),
+            places::find,
+            new PresentSeverities(configuration, incidents)::ofIncident,
+            new ReachableTargets(configuration),
+            TaskQueues.DEFAULT,
+            InstantSource.system())
+        .with(standing.check);
   }
 
   @Singleton
@@ -228,6 +230,7 @@ final class HandlerFactory {
       Verifier verifier,
       IncidentsOfRuns incidents,
       LoadedPlugins plugins,
+      WorkerStanding standing,
       MoreHands more) {
     Optional<PayloadStore> store = payloads.payloads();
     PodWorks works = new PodWorks(configuration.pods(), store);
@@ -281,6 +284,7 @@ final class HandlerFactory {
     }
     ChannelOffers offers = new ChannelOffers(configuration);
     ChatWebhooks webhooks = new ChatWebhooks(systems);
+    engine.addAll(standing.activities(slackApi, webhooks));
     if (configuration.systems().hasWebhooks()) {
       RunNotices notices =
           new RunNotices(

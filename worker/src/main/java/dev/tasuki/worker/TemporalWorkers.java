@@ -22,6 +22,7 @@ import dev.tasuki.workflows.run.RunbookWorkflow;
 import dev.tasuki.workflows.run.TaskQueues;
 import dev.tasuki.workflows.run.slack.ChoicesOfCluster;
 import dev.tasuki.workflows.run.slack.FinalUpdate;
+import dev.tasuki.workflows.standing.StandingOfNamespace;
 import dev.tasuki.workflows.targetcount.TargetCountOfRun;
 import io.micronaut.context.annotation.Factory;
 import io.temporal.client.WorkflowClient;
@@ -76,6 +77,7 @@ final class TemporalWorkers {
             worker, verifier, new GoneNames(configuration)::reviewers, configuration.language());
         SwitchesOfNamespace.register(worker, verifier, configuration.language());
         OnCallOfNamespace.register(worker, verifier);
+        StandingOfNamespace.register(worker, verifier);
         BreakersOfTarget.register(worker, verifier, configuration.language());
         worker.registerWorkflowImplementationTypes(
             FinalUpdate.class, ChoicesOfCluster.class, UnitsOfOrganization.class);

@@ -301,6 +301,7 @@ public final class ActionActivity implements DynamicActivity {
    */
   private void pass(Switches.Change change, ContractFacts facts, boolean sent) {
     if (!sent || facts.repeat() == Repeat.SAFE) {
+      credentials.checkBeforeSending(change.call());
       switches.check(change);
     }
   }

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /** Verifies a call before its handler gets it, and records a refusal. */
 record CallVerifier(Credentials credentials, Journal journal, FailureMapper failures) {
-  private static final Logger LOG = LoggerFactory.getLogger(CallVerifier.class);
+  private static final Logger LOG = LoggerFactory.getLogger(ActionActivity.class);
   private static final Set<String> OF_THE_TARGET =
       Set.of(HttpRequest.NAME, RunScript.NAME, ReadScript.NAME, ListHosts.NAME);
 

@@ -75,13 +75,20 @@ final class ApprovalCheck {
    * Checks a change's approval. Only a reversible change outside any gate needs none, and only if
    * no agent started the run and the change adds no container to a pod.
    *
+   * @param standing judges a gate that has passed under a standing approval, in place of its
+   *     decisions
    * @return who approved, sorted
    * @throws RunbookException {@code APPROVAL_UNPROVEN}, {@code SIGNATURE_REFUSED}; {@code
    *     APPROVAL_STALE} if genuine approvals no longer satisfy the current members, policy or
    *     severity, so that the run requests approval again
    */
   List<String> check(
-      ActionCall call, String action, Risk risk, StartRecord start, ChangedBy changed) {
+      ActionCall call,
+      String action,
+      Risk risk,
+      StartRecord start,
+      ChangedBy changed,
+      Function<GateRequest, List<String>> standing) {
     if (call.approval().isEmpty()) {
       if (action.equals(TestConnection.NAME)) {
         throw unproven(call, Text.of("connect.unapproved"));
@@ -100,6 +107,9 @@ final class ApprovalCheck {
             .filter(it -> it.severity().isPresent())
             .map(Occasion::incident)
             .flatMap(severities);
+    if (proof.standing().isPresent()) {
+      return standing.apply(now.map(asked::at).orElse(asked));
+    }
     try {
       return judge(call, action, now.map(asked::at).orElse(asked), start, changed);
     } catch (RunbookException e) {

@@ -54,4 +54,7 @@ public interface Credentials {
    * @throws dev.tasuki.problem.RunbookException as {@link ReachableTargets#check}
    */
   default void checkTarget(ActionCall call, TargetKind kind, boolean changes, Caller caller) {}
+
+  /** Throws if the standing approval of a change has been revoked since {@link #checkChange}. */
+  default void checkBeforeSending(ActionCall call) {}
 }

@@ -11,6 +11,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.SharedCall;
 import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.protocol.approval.GateRequest;
 import dev.tasuki.protocol.policy.CurrentApprovers;
 import dev.tasuki.record.Mode;
@@ -42,6 +43,7 @@ public final class Trust implements Credentials {
   private final SignedStarts lineage;
   private final ApprovalCheck approvals;
   private final TargetRule reachable;
+  private final Optional<StandingCheck> standing;
 
   /** Checks that a run may act on a target; see {@link ReachableTargets#check}. */
   @FunctionalInterface
@@ -88,6 +90,28 @@ public final class Trust implements Credentials {
     this.lineage = new SignedStarts(verifier, histories, taskQueue);
     this.approvals =
         new ApprovalCheck(verifier, policy, approvers, provenFrom, places, severities, clock);
+    this.standing = Optional.empty();
+  }
+
+  private Trust(Trust ordinary, StandingCheck standing) {
+    this.verifier = ordinary.verifier;
+    this.reachable = ordinary.reachable;
+    this.lineage = ordinary.lineage;
+    this.approvals = ordinary.approvals;
+    this.standing = Optional.of(standing);
+  }
+
+  /** The same checks, which also accept standing approvals. */
+  public Trust with(StandingCheck check) {
+    return new Trust(this, check);
+  }
+
+  @Override
+  public void checkBeforeSending(ActionCall call) {
+    call.approval()
+        .filter(proof -> !proof.aside())
+        .flatMap(GateProof::standing)
+        .ifPresent(proof -> standing.orElseThrow().checkInForce(proof));
   }
 
   @Override
@@ -143,8 +167,20 @@ public final class Trust implements Credentials {
     Risk risk = stricter(stricter(facts.risk(), written.risk()), call.risk());
     // A gate that covers only read-only scripts uses the policy for reversible changes.
     Risk asked = risk.changes() ? risk : Risk.REVERSIBLE;
-    List<String> approvers = approvals.check(call, facts.action(), asked, origin.start(), changed);
-    if (approvers.isEmpty() && !written.aside()) {
+    List<String> approvers =
+        approvals.check(
+            call,
+            facts.action(),
+            asked,
+            origin.start(),
+            changed,
+            gate ->
+                standing
+                    .orElseThrow(() -> StandingCheck.unproven(call))
+                    .check(call, facts, gate, caller));
+    boolean unattended =
+        approvers.isEmpty() || call.approval().flatMap(GateProof::standing).isPresent();
+    if (unattended && !written.aside()) {
       reachable.checkRequester(lineage.signed(caller));
     }
     return proven(origin.start(), caller, written.aside(), approvers);

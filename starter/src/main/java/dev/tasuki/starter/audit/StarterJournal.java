@@ -8,6 +8,7 @@ import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.FreezeRecord;
 import dev.tasuki.runs.signed.SwitchRecord;
+import dev.tasuki.runs.standing.GrantRecord;
 import dev.tasuki.starter.library.RunbookChange;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.text.Bounded;
@@ -43,7 +44,8 @@ public final class StarterJournal {
 
   private static boolean stops(Object order) {
     return (order instanceof SwitchRecord turned && turned.paused())
-        || (order instanceof FreezeRecord freeze && freeze.declared());
+        || (order instanceof FreezeRecord freeze && freeze.declared())
+        || (order instanceof GrantRecord decision && !decision.granted());
   }
 
   /** Records each bundle, commit and reload that comes into force. */

@@ -5,14 +5,24 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.catalogue.Risk;
 import dev.tasuki.processes.ProgramOutput;
+import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signature.SigningKeys;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.standing.GrantRecord;
+import dev.tasuki.runs.standing.StandingBoard;
+import dev.tasuki.runs.standing.StandingEvent;
+import dev.tasuki.runs.standing.StandingRecord;
+import dev.tasuki.runs.standing.StandingTerms;
+import dev.tasuki.runs.standing.ValueBound;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.run.TaskQueues;
+import dev.tasuki.workflows.standing.StandingWorkflow;
 import io.temporal.activity.ActivityOptions;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.client.WorkflowOptions;
@@ -24,6 +34,9 @@ import io.temporal.workflow.DynamicWorkflow;
 import io.temporal.workflow.Workflow;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -233,5 +246,74 @@ final class ForgeryIT {
       workers.shutdownNow();
     }
     assertThat(sandbox.kubernetes().effects().effects()).hasSize(before);
+  }
+
+  @Test
+  void aStandingApprovalIsNeitherPlantedNorRequestedNorGrantedWithoutTheStarter(Sandbox sandbox) {
+    Signer mine = SigningKeys.make("demo").signer();
+    Person hanako = new Person("hanako", List.of("@sre-oncall"));
+    StandingTerms terms =
+        new StandingTerms(
+            "node-replace",
+            "sha256:0",
+            "prod-a",
+            "alert:main",
+            new ValueBound.Anything(),
+            new TreeMap<>(),
+            new TreeMap<>(),
+            new TreeMap<>(),
+            Risk.DISRUPTIVE,
+            List.of(),
+            List.of(),
+            5,
+            3,
+            Instant.now().plus(Duration.ofDays(1)));
+    StandingRecord request =
+        new StandingRecord(
+            "sa-forged", terms, new Person("taro", List.of()), "mine", Instant.now());
+    StandingEvent asked = new StandingEvent.Requested(mine.sign(request));
+    StandingEvent granted =
+        new StandingEvent.Decided(
+            mine.sign(
+                new GrantRecord(
+                    request.id(), request.digest(), 1, true, hanako, "", Instant.now())));
+    StandingBoard planted =
+        StandingBoard.EMPTY.after(asked, Instant.now()).after(granted, Instant.now());
+
+    try (Frontend temporal = new Frontend(sandbox)) {
+      String id = StandingWorkflow.TYPE;
+      temporal
+          .temporal(
+              new StandingWorkflow.Kept(planted, Instant.EPOCH),
+              "workflow",
+              "start",
+              "--type",
+              id,
+              "--task-queue",
+              TaskQueues.DEFAULT,
+              "--workflow-id",
+              id)
+          .ofSuccess();
+      for (StandingEvent event : List.of(asked, granted)) {
+        assertThat(
+                temporal
+                    .temporal(
+                        event,
+                        "workflow",
+                        "update",
+                        "execute",
+                        "--name",
+                        StandingWorkflow.APPLY,
+                        "--workflow-id",
+                        id)
+                    .text())
+            .contains("TSK321");
+      }
+      assertThat(
+              temporal
+                  .said("workflow", "query", "--name", StandingWorkflow.BOARD, "--workflow-id", id)
+                  .ofSuccess())
+          .doesNotContain(request.id());
+    }
   }
 }

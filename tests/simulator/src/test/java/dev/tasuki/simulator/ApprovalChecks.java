@@ -26,7 +26,8 @@ record ApprovalChecks(Scene scene) {
             .toList();
     Invariant.APPROVED.require(
         fitting.stream().map(Statements.Approval::by).distinct().count()
-            >= SimulatedWorker.quorum(call.run().runbook()),
+                >= SimulatedWorker.quorum(call.run().runbook())
+            || scene.standing.filter(it -> it.covers(request, call)).isPresent(),
         "too few approvers were shown this change",
         request);
   }

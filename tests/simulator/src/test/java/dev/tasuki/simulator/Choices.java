@@ -27,6 +27,7 @@ final class Choices {
           Fault.REQUEST_LATE,
           Fault.SCRIPT_SLOW,
           Fault.CALLS_SHARED,
+          Fault.UNATTENDED,
           Command.RETRY_WITH_OTHER_INPUT,
           Command.PASS_FREEZE,
           Command.SKIP_ITEM,

@@ -29,6 +29,8 @@ enum Command implements Deviation {
   PAUSE_TARGET,
   FREEZE,
   SKIP_WAITING_ITEM,
+  GRANT_STANDING,
+  REVOKE_STANDING,
   TAKE_LOCK;
 
   static final List<Command> AT_ANY_MOMENT = List.copyOf(EnumSet.range(ABORT_AND_UNDO, TAKE_LOCK));

@@ -40,6 +40,8 @@ enum Fault implements Deviation {
   NO_JOURNAL,
   /** Loop items share activities, so that a fault of one call hits the others too. */
   CALLS_SHARED,
+  /** A schedule starts the runs, and each has a standing approval. */
+  UNATTENDED,
   NO_WORKER,
   HOST_DOWN,
   /** The host never comes back. */

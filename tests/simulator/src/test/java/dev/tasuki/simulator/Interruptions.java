@@ -12,6 +12,11 @@ record Interruptions(Scene scene, String run, int degree) {
       Stream.<Deviation>concat(Fault.AT_ANY_MOMENT.stream(), Command.AT_ANY_MOMENT.stream())
           .toList();
 
+  static final List<Deviation> WITHOUT_STANDING =
+      ALL.stream()
+          .filter(it -> it != Command.GRANT_STANDING && it != Command.REVOKE_STANDING)
+          .toList();
+
   void cause(Deviation what, String point) {
     boolean happened =
         switch (what) {
@@ -41,7 +46,10 @@ record Interruptions(Scene scene, String run, int degree) {
       }
       case HOST_REBOOTS -> scene.hosts.reboot(host);
       case SETTINGS_CHANGE -> scene.worker.changeSettings();
-      case APPROVER_LEAVES -> scene.worker.departed.add(Responders.APPROVERS.getFirst());
+      case APPROVER_LEAVES -> {
+        scene.worker.departed.add(Responders.APPROVERS.getFirst());
+        scene.standing.ifPresent(it -> it.departs(Responders.APPROVERS.getFirst()));
+      }
       case TARGET_DRIFTS -> scene.targets.version++;
       default -> {
         return scene.engine.suffer(fault, run, degree);
@@ -60,6 +68,8 @@ record Interruptions(Scene scene, String run, int degree) {
         yield true;
       }
       case SKIP_WAITING_ITEM -> scene.responders.skipWaitingItem(run, degree);
+      case GRANT_STANDING -> scene.standing.filter(it -> it.grant(run, degree)).isPresent();
+      case REVOKE_STANDING -> scene.standing.filter(it -> it.revoke(run)).isPresent();
       case TAKE_LOCK -> scene.responders.takeLock(run);
       default -> scene.responders.abort(run, command == Command.ABORT_AND_UNDO);
     };

@@ -117,7 +117,7 @@ final class RealTemporal implements Engine, AutoCloseable {
     ActivityTask task = ActivityTask.of(context);
     // A local activity is part of a workflow task, for which the holder of the lock may be waiting.
     if (task.name().equals(ActivityNames.GATE_POLICY)) {
-      return SimulatedWorker.policy(arguments.get(0, GateRequest.class));
+      return scene.worker.policy(arguments.get(0, GateRequest.class));
     }
     Optional<Object> result = attempt(task, arguments.get(0, inputOf(task.name())));
     if (result.isEmpty()) {

@@ -142,7 +142,12 @@ final class Responders {
     scene.occurred(command, gate);
     if (command == Command.APPROVE_WITHOUT_RIGHT) {
       boolean counted =
-          decide(run, request, REQUESTER, Verdict.APPROVE, request.digest())
+          decide(
+                  run,
+                  request,
+                  scene.standing.isPresent() ? SimulatedStanding.SCHEDULE : REQUESTER,
+                  Verdict.APPROVE,
+                  request.digest())
               || decide(
                   run,
                   request,

@@ -59,6 +59,9 @@ final class Scene {
   /** Whether two loop items already share an activity, as only more do in a real run. */
   boolean sharesCalls;
 
+  /** Present if a schedule starts the runs. */
+  Optional<SimulatedStanding> standing = Optional.empty();
+
   private final Instant begins;
   private final List<Supplier<String>> account = new ArrayList<>();
   private int clicks;
@@ -100,6 +103,11 @@ final class Scene {
     if (sharesCalls) {
       occurred(Fault.CALLS_SHARED, "the loops");
     }
+    standing =
+        choices
+            .at("the schedule", 0.3, List.of(Fault.UNATTENDED))
+            .map(it -> new SimulatedStanding(this, (SimulatedTemporal) engine, it.degree()));
+    standing.ifPresent(_ -> occurred(Fault.UNATTENDED, "the schedule"));
     for (Plan.Started one : plan.started) {
       StartRecord start =
           new StartRecord(
@@ -107,7 +115,7 @@ final class Scene {
               one.digest(),
               new TreeMap<>(Map.of("host", "a")),
               target("prod"),
-              Responders.REQUESTER,
+              standing.isPresent() ? SimulatedStanding.SCHEDULE : Responders.REQUESTER,
               Mode.EXECUTE,
               "a story",
               Optional.empty(),
@@ -120,7 +128,10 @@ final class Scene {
   /** Chooses what interrupts a run at this point, if anything does. The caller lets it happen. */
   Optional<Runnable> interruption(String run, String point, double chance) {
     return choices
-        .at(point, chance, Interruptions.ALL)
+        .at(
+            point,
+            chance,
+            standing.isPresent() ? Interruptions.ALL : Interruptions.WITHOUT_STANDING)
         .map(it -> () -> new Interruptions(this, run, it.degree()).cause(it.what(), point));
   }
 

@@ -17,6 +17,7 @@ import dev.tasuki.activities.script.run.ScriptServices;
 import dev.tasuki.activities.script.secret.HandedSecrets;
 import dev.tasuki.activities.script.secret.ScriptSecrets;
 import dev.tasuki.activities.trust.RunnerAccess;
+import dev.tasuki.activities.trust.StandingCheck;
 import dev.tasuki.activities.trust.Trust;
 import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.attempt.ActionCall;
@@ -38,6 +39,7 @@ import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.protocol.notice.PageRequest;
 import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.protocol.pause.SwitchWait;
+import dev.tasuki.protocol.standing.StandingClaim;
 import dev.tasuki.runs.payload.PayloadMemory;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.values.json.Json;
@@ -97,6 +99,10 @@ final class SimulatedWorker {
   /** The attempt that is running. */
   Delivery delivery() {
     return delivery.orElseThrow();
+  }
+
+  int site() {
+    return site;
   }
 
   void changeSettings() {
@@ -211,6 +217,11 @@ final class SimulatedWorker {
     }
 
     @Override
+    public void keep(JournalEntry entry) {
+      journalled.add(entry.id());
+    }
+
+    @Override
     public Set<String> recentIds(String prefix) {
       return journalled.subSet(prefix, prefix + Character.MAX_VALUE);
     }
@@ -237,7 +248,7 @@ final class SimulatedWorker {
         new Trust(
             Scene.VERIFIER,
             scene.engine,
-            SimulatedWorker::policy,
+            this::policy,
             (signed, _, _, _) -> Optional.of(signed).filter(it -> !departed.contains(it.name())),
             Optional.empty(),
             name -> Optional.of(Scene.target(name)),
@@ -245,12 +256,12 @@ final class SimulatedWorker {
             (_, _, _, _, _) -> {},
             TaskQueues.DEFAULT,
             scene.clock);
+    Optional<StandingCheck> standing = scene.standing.map(SimulatedStanding::check);
     Optional<PayloadStore> store = Optional.of(new PayloadMemory());
     return new ActionActivity(
         new HandlerList(handlers, Set.of()),
         List.of(
-            EngineActivity.of(
-                ActivityNames.GATE_POLICY, GateRequest.class, SimulatedWorker::policy),
+            EngineActivity.of(ActivityNames.GATE_POLICY, GateRequest.class, this::policy),
             EngineActivity.of(
                 ActivityNames.TARGET, TargetRequest.class, it -> Scene.target(it.name())),
             EngineActivity.of(ActivityNames.LOCK, LockRequest.class, scene.engine::requestLock),
@@ -259,8 +270,12 @@ final class SimulatedWorker {
                 ActivityNames.PAGE, PageRequest.class, it -> new Paged(it.groups(), List.of())),
             EngineActivity.of(
                 ActivityNames.CANCELLER, RunReference.class, _ -> new Canceller("operator")),
+            EngineActivity.of(
+                ActivityNames.STANDING_CLAIM,
+                StandingClaim.class,
+                it -> standing.orElseThrow().claim(it)),
             new StoreEvidence(store)),
-        trust,
+        standing.map(trust::with).orElse(trust),
         scene.switches.watch,
         List.of(),
         store,
@@ -273,11 +288,16 @@ final class SimulatedWorker {
     return runbook.equals("child") ? 2 : 1;
   }
 
-  static GatePolicy policy(GateRequest request) {
+  GatePolicy policy(GateRequest request) {
     return new GatePolicy(
         Collections.nCopies(quorum(request.runbook()), List.of("@sre")),
         Duration.ofMinutes(15),
-        APPROVAL_LASTS);
+        APPROVAL_LASTS,
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        scene.standing.isPresent());
   }
 
   private static RunnerAccess runners(int site) {

@@ -76,7 +76,7 @@ public final class ActivityPolicies {
               .setRetryOptions(call.kind() == CallKind.RELEASE ? A_FEW_TIMES : WHILE_IT_PASSES)
               .setHeartbeatTimeout(call.heartbeat())
               .build();
-      case READ, LOOK, POLICY, PLACE, LOCK, EVIDENCE, PAGE, REVIEW, CANCELLER, SWITCHES ->
+      case READ, LOOK, POLICY, STANDING, PLACE, LOCK, EVIDENCE, PAGE, REVIEW, CANCELLER, SWITCHES ->
           passing(call.attempt(), call.total(), summary(call)).toBuilder()
               .setTaskQueue(queue(call))
               .build();

@@ -20,6 +20,7 @@ import dev.tasuki.protocol.notice.PageRequest;
 import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.protocol.pause.SwitchWaits;
+import dev.tasuki.protocol.standing.StandingClaim;
 import dev.tasuki.record.Target;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
@@ -203,6 +204,7 @@ abstract class ScriptedCalls<W> {
           case EVIDENCE -> new EvidenceReference("sha256:" + "0".repeat(64));
           case PAGE -> new Paged(((PageRequest) call.input()).groups(), List.of());
           case SWITCHES -> new SwitchWaits("run");
+          case STANDING -> new StandingClaim.Verdict(Optional.empty(), List.of());
           case REVIEW -> new ReviewAsked("review");
           case CANCELLER -> new Canceller("tctl@night");
         });

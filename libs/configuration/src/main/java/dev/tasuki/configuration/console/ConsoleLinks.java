@@ -50,4 +50,9 @@ public record ConsoleLinks(Optional<String> origin) {
   private Optional<String> link(String path) {
     return origin.map(base -> base + path);
   }
+
+  /** The page of a standing approval, whose id needs no escaping. */
+  public Optional<String> standing(String id) {
+    return origin.map(it -> it + ROOT + "/standing/" + id);
+  }
 }

@@ -26,7 +26,8 @@ public record EarlierAllowRules(
         policy.may().stream().map(this::narrowed).toList(),
         policy.breakGlass(),
         policy.containFirst(),
-        policy.alertIsRequester());
+        policy.alertIsRequester(),
+        policy.standing());
   }
 
   private Allowance narrowed(Allowance rule) {

@@ -17,15 +17,17 @@ public record Policy(
     List<Allowance> may,
     Optional<BreakGlass> breakGlass,
     Optional<ContainFirst> containFirst,
-    boolean alertIsRequester) {
+    boolean alertIsRequester,
+    List<StandingRule> standing) {
   public Policy {
+    standing = List.copyOf(standing);
     gates = List.copyOf(gates);
     may = List.copyOf(may);
   }
 
   /** One under which nothing begins without an approval. */
   public Policy(List<GateRule> gates, List<Allowance> may, Optional<BreakGlass> breakGlass) {
-    this(gates, may, breakGlass, Optional.empty(), false);
+    this(gates, may, breakGlass, Optional.empty(), false, List.of());
   }
 
   /** The rule that decides a gate outside incidents; empty if nobody may pass it. */
@@ -34,6 +36,13 @@ public record Policy(
         .filter(rule -> rule.severities().isEmpty())
         .filter(rule -> rule.risks().isEmpty() || rule.risks().contains(risk))
         .filter(rule -> rule.environments().isEmpty() || rule.environments().contains(environment))
+        .findFirst();
+  }
+
+  /** The first rule that allows standing approvals for a runbook on a target. */
+  public Optional<StandingRule> standingRule(String runbook, String target) {
+    return standing.stream()
+        .filter(rule -> rule.runbooks().contains(runbook) && rule.targets().contains(target))
         .findFirst();
   }
 }

@@ -56,7 +56,12 @@ public final class PolicyReader {
     Optional<ContainFirst> contain =
         in.optional("contain-first", section -> containFirst(section, own)).flatMap(whole -> whole);
     Optional<Boolean> alertIsRequester = in.yaml().bool("alert-is-requester");
-    if (may.isEmpty() && breakGlass.isEmpty() && contain.isEmpty() && alertIsRequester.isEmpty()) {
+    List<StandingRule> standing = in.list("standing", Text.of("subject.rule"), StandingRule::read);
+    if (may.isEmpty()
+        && standing.isEmpty()
+        && breakGlass.isEmpty()
+        && contain.isEmpty()
+        && alertIsRequester.isEmpty()) {
       in.yaml().require("gates");
     }
     List<GateRule> gates = in.list("gates", Text.of("subject.rule"), PolicyReader::rule);
@@ -65,7 +70,8 @@ public final class PolicyReader {
         may,
         breakGlass,
         contain,
-        alertIsRequester.orElse(false));
+        alertIsRequester.orElse(false),
+        standing);
   }
 
   private static Optional<ContainFirst> containFirst(Binder in, OwnActions own) {

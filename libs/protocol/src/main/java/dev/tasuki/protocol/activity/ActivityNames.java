@@ -71,5 +71,14 @@ public final class ActivityNames {
   /** Takes {@link SentPages}, answers {@link PageAnswers}. */
   public static final String INCIDENT_PAGES = "tasuki.incident-pages";
 
+  /** Asks whether a standing approval covers a gate, and counts its use. */
+  public static final String STANDING_CLAIM = "tasuki.standing-claim";
+
+  /** Finds out how the runs under standing approvals have fared. */
+  public static final String STANDING_WATCH = "tasuki.standing-watch";
+
+  /** Posts what has happened to a standing approval. */
+  public static final String STANDING_NOTICE = "tasuki.standing-notice";
+
   private ActivityNames() {}
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.protocol.approval;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.runs.signed.BreakGlass;
 import dev.tasuki.runs.signed.ContainFirst;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  * @param breakGlass who may pass it alone with a reason; empty where nobody may
  * @param contain what begins without an approval and is reviewed afterwards; empty for nothing
  * @param rolloutLimit how long an approval lasts at most while its run keeps working
+ * @param standing whether the installation allows any standing approval, so that a run asks for one
  */
 public record GatePolicy(
     List<List<String>> approvals,
@@ -26,7 +28,8 @@ public record GatePolicy(
     List<String> escalation,
     Optional<BreakGlass> breakGlass,
     Optional<ContainFirst> contain,
-    Optional<Duration> rolloutLimit) {
+    Optional<Duration> rolloutLimit,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean standing) {
   public GatePolicy {
     approvals = approvals.stream().map(List::copyOf).toList();
     escalation = List.copyOf(escalation);
@@ -40,7 +43,7 @@ public record GatePolicy(
       List<String> escalation,
       Optional<BreakGlass> breakGlass,
       Optional<ContainFirst> contain) {
-    this(approvals, expires, validFor, escalation, breakGlass, contain, Optional.empty());
+    this(approvals, expires, validFor, escalation, breakGlass, contain, Optional.empty(), false);
   }
 
   /** One under which nothing begins without an approval. */
@@ -64,6 +67,7 @@ public record GatePolicy(
         approvals.stream()
             .map(groups -> Stream.concat(groups.stream(), escalation.stream()).distinct().toList())
             .toList();
-    return new GatePolicy(wider, expires, validFor, escalation, breakGlass, contain, rolloutLimit);
+    return new GatePolicy(
+        wider, expires, validFor, escalation, breakGlass, contain, rolloutLimit, standing);
   }
 }

@@ -3,9 +3,11 @@ package dev.tasuki.protocol.approval;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.standing.StandingProof;
 import dev.tasuki.values.json.LeavesOutEmpty;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -18,6 +20,7 @@ import java.util.TreeMap;
  *     however many steps the gate covers
  * @param deferred the step's inputs that were unknown when approval was requested
  * @param decisions the signed approvals
+ * @param standing the standing approval under which the gate has passed without decisions
  */
 @LeavesOutEmpty
 public record GateProof(
@@ -25,10 +28,21 @@ public record GateProof(
     boolean aside,
     @JsonProperty("way") List<DigestTree.Sibling> inclusionProof,
     SortedMap<String, String> deferred,
-    List<Signed<DecisionRecord>> decisions) {
+    List<Signed<DecisionRecord>> decisions,
+    Optional<StandingProof> standing) {
   public GateProof {
     inclusionProof = List.copyOf(inclusionProof);
     deferred = Collections.unmodifiableSortedMap(new TreeMap<>(deferred));
     decisions = List.copyOf(decisions);
+  }
+
+  /** The proof of an ordinary approval. */
+  public GateProof(
+      ApprovalRequest question,
+      boolean aside,
+      List<DigestTree.Sibling> inclusionProof,
+      SortedMap<String, String> deferred,
+      List<Signed<DecisionRecord>> decisions) {
+    this(question, aside, inclusionProof, deferred, decisions, Optional.empty());
   }
 }

@@ -16,6 +16,8 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.TakeRecord;
+import dev.tasuki.runs.standing.GrantRecord;
+import dev.tasuki.runs.standing.StandingRecord;
 import dev.tasuki.values.json.Json;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -46,6 +48,8 @@ public final class SignedEntries {
           FreezeRecord.class,
           ShiftRecord.class,
           BreakerRecord.class,
+          StandingRecord.class,
+          GrantRecord.class,
           IncidentOrigin.class,
           IncidentRecord.class);
 
@@ -54,6 +58,9 @@ public final class SignedEntries {
   /** The entry of an order that is about to be sent; empty for a record that is none. */
   public static Optional<JournalEntry> sent(Signed<?> signed, Verifier keys) {
     Map<String, Object> details = details(signed, keys);
+    if (signed.body() instanceof GrantRecord decision) {
+      return Optional.of(StandingEntries.decision(decision, details));
+    }
     return Optional.ofNullable(
             switch (signed.body()) {
               case DecisionRecord it ->
@@ -113,6 +120,7 @@ public final class SignedEntries {
               case BreakerRecord it ->
                   entry(COMMAND, it.at(), it.person(), "breakers close", it.reason(), details)
                       .about("", it.runbook(), it.target(), "");
+              case StandingRecord it -> StandingEntries.request(it, details);
               default -> null;
             })
         .map(entry -> entry.once(signed.signature().orElse("")));

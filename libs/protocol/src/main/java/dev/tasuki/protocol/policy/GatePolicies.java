@@ -81,7 +81,8 @@ public final class GatePolicies {
             .containFirst()
             .filter(_ -> request.risk() != Risk.IRREVERSIBLE)
             .map(first -> first.escalatingTo(behind(List.of(List.of(first.review()))))),
-        rule.rolloutLimit());
+        rule.rolloutLimit(),
+        !configuration.policy().standing().isEmpty());
   }
 
   /** The groups that the approvers escalate to and that are not asked anyway. */

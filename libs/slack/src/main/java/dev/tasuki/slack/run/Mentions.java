@@ -102,7 +102,7 @@ public final class Mentions {
   }
 
   /** Everybody in some groups. */
-  String all(List<String> groups) {
+  public String all(List<String> groups) {
     return text(groups, members(groups));
   }
 

@@ -11,6 +11,11 @@ public final class RunButtons {
   public static final String EXECUTE = "tasuki.execute";
   public static final String RERUN = "tasuki.rerun";
 
+  /** These two carry the id of a standing approval. */
+  public static final String SHOW_STANDING = "tasuki.standing";
+
+  public static final String REVOKE_STANDING = "tasuki.standing-revoke";
+
   /** Its value is a {@link StepReference}, as for {@link #way}. */
   public static final String ANSWER = "tasuki.answer";
 

@@ -106,6 +106,7 @@ final class Bundles {
           "script-output",
           "script-shell",
           "ssh",
+          "standing",
           "updaters",
           "temporal",
           "effects",

@@ -17,6 +17,7 @@ import dev.tasuki.workflows.run.TaskQueues;
 import dev.tasuki.workflows.run.memo.RunMemo;
 import dev.tasuki.workflows.run.slack.ChoicesWorkflow;
 import dev.tasuki.workflows.run.slack.FinalUpdateWorkflow;
+import dev.tasuki.workflows.standing.StandingWorkflow;
 import dev.tasuki.workflows.targetcount.TargetCountWorkflow;
 import io.temporal.common.SearchAttributeKey;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ public record RunQuery(NamespaceAttributes found, String text) {
                 BreakerWorkflow.TYPE,
                 SwitchesWorkflow.TYPE,
                 OnCallWorkflow.TYPE,
+                StandingWorkflow.TYPE,
                 MemoryWorkflow.TYPE,
                 IncidentWorkflow.TYPE,
                 IncidentRegister.TYPE,

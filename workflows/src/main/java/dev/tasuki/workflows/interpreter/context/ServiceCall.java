@@ -8,6 +8,7 @@ import java.time.Duration;
 /** The activities that the interpreter calls for itself, as opposed to a runbook's actions. */
 public enum ServiceCall {
   GATE_POLICY(Purpose.GATE_POLICY, ActivityNames.GATE_POLICY, CallKind.POLICY, 10, 5),
+  GATE_STANDING(Purpose.GATE_STANDING, ActivityNames.STANDING_CLAIM, CallKind.STANDING, 30, 5),
   PLACE(Purpose.PLACE, ActivityNames.TARGET, CallKind.PLACE, 10, 5),
   GATE_PLACE(Purpose.GATE_PLACE, ActivityNames.TARGET, CallKind.PLACE, 10, 5),
   LOCK(Purpose.LOCK, ActivityNames.LOCK, CallKind.LOCK, 10, 5),

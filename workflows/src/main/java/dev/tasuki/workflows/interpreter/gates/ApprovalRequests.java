@@ -2,16 +2,14 @@ package dev.tasuki.workflows.interpreter.gates;
 
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.protocol.activity.SharedCall;
 import dev.tasuki.protocol.approval.ApprovalRequest;
 import dev.tasuki.protocol.approval.GatePolicy;
-import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.protocol.standing.StandingClaim;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Step;
-import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.standing.StandingProof;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -35,7 +33,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Prepares the approval requests of gates, opens them and closes them. */
@@ -48,6 +45,7 @@ final class ApprovalRequests {
   private final GateTimers timers;
   private final GateReviews reviews;
   private final OptionalTests tests;
+  private final StandingClaims claims;
 
   ApprovalRequests(
       Run run, Guards guards, Approvals approvals, GateTimers timers, GateReviews reviews) {
@@ -57,6 +55,7 @@ final class ApprovalRequests {
     this.timers = timers;
     this.reviews = reviews;
     this.tests = new OptionalTests(run);
+    this.claims = new StandingClaims(run, approvals, reviews);
   }
 
   /**
@@ -158,9 +157,11 @@ final class ApprovalRequests {
         Step.Action action = covered.action();
         Risk own = run.tree.risk(covered);
         risk = own.atLeast(risk) ? own : risk;
-        Optional<GateMemory.Part> running = running(covered, before);
+        Optional<GateMemory.Part> running = approvals.running(covered, before);
         gate.parts.add(running.orElseGet(() -> approvals.plan(node, covered, action)));
-        characters += computedSize(gate.parts.getLast(), action);
+        characters +=
+            Json.write(Approvals.withoutCode(action.action(), gate.parts.getLast().input()))
+                .length();
         if (characters > MOST_MEGABYTES * 1_000_000L
             && run.memory.follows(RuleChange.GATE_REFUSES_TOO_MUCH)) {
           throw new RunbookException(
@@ -187,23 +188,8 @@ final class ApprovalRequests {
         node.path,
         ServiceCall.GATE_POLICY,
         "",
-        new GateRequest(
-            run.runbook.definition().id(),
-            node.path,
-            risk,
-            run.target(node),
-            node.gate().orElseThrow().approvers(),
-            run.start.body().occasion().flatMap(Occasion::severity)),
+        approvals.gateRequest(node),
         "who may pass the gate of " + run.templates.label(node));
-  }
-
-  /** Every call of the step carries its values, apart from the code of a script. */
-  private static int computedSize(GateMemory.Part part, Step.Action action) {
-    SortedMap<String, Object> values = new TreeMap<>(part.input());
-    if (ScriptRules.applyTo(action.action())) {
-      values.keySet().removeAll(SharedCall.CODE);
-    }
-    return Json.write(values).length();
   }
 
   /** Holds the refused action if a responder can override its inputs, and otherwise the gate. */
@@ -236,32 +222,6 @@ final class ApprovalRequests {
       gate.waiters.add(waiter.path);
     }
     run.step(waiter).waitAtGate();
-  }
-
-  /**
-   * The earlier approval of a step that is already running, which the new approval request keeps.
-   */
-  private Optional<GateMemory.Part> running(Node covered, List<GateMemory.Part> before) {
-    Optional<GateMemory.Part> approved =
-        before.stream().filter(part -> part.path().equals(covered.path)).findFirst();
-    return switch (run.step(covered).phase()) {
-      case StepPhase.Acting _, StepPhase.Resting _, StepPhase.Probing _, StepPhase.Sealing _ ->
-          approved;
-      case StepPhase.Switched _ -> approved.filter(_ -> run.step(covered).tries.began());
-      case StepPhase.Idle _,
-          StepPhase.AtGate _,
-          StepPhase.AtForm _,
-          StepPhase.Placing _,
-          StepPhase.Locking _,
-          StepPhase.Guarding _,
-          StepPhase.Entering _,
-          StepPhase.Looking _,
-          StepPhase.Inside _,
-          StepPhase.Holding _,
-          StepPhase.Leaving _,
-          StepPhase.Over _ ->
-          Optional.empty();
-    };
   }
 
   void hold(Node node, RunbookError code, Text why) {
@@ -299,12 +259,12 @@ final class ApprovalRequests {
                     canPreview(part))
                 : part);
     gate.awaited.remove(path);
-    open(node);
+    prepared(node);
   }
 
   void policyKnown(Node node, GatePolicy policy) {
     run.gate(node).policy = Optional.of(policy);
-    open(node);
+    prepared(node);
   }
 
   /** Handles a failed preview. Where possible it holds that step, so a responder can correct it. */
@@ -313,7 +273,7 @@ final class ApprovalRequests {
     Node seen = run.tree.node(call.subject());
     if (tests.isAhead(seen)) {
       tests.fail(run.gate(node), seen, failure);
-      open(node);
+      prepared(node);
       return;
     }
     boolean own = node == seen || seen.aside() || run.dryRun.on();
@@ -355,7 +315,7 @@ final class ApprovalRequests {
     hold(node, failure.code(), Text.of("run.unprepared", failure.message()));
   }
 
-  private void open(Node node) {
+  private void prepared(Node node) {
     GateMemory gate = run.gate(node);
     if (gate.policy.isEmpty() || !gate.awaited.isEmpty()) {
       return;
@@ -364,6 +324,24 @@ final class ApprovalRequests {
       run.dryRun.shown(node);
       return;
     }
+    if (!claims.begin(node)) {
+      open(node, Optional.empty());
+    }
+  }
+
+  /**
+   * Goes on with the answer about standing approvals. The call's subject is the request's digest.
+   */
+  void claimed(Receivers.Returned call, StandingClaim.Verdict verdict) {
+    GateMemory gate = run.gate(call.node());
+    gate.askAnew(Stream.concat(verdict.why().stream(), gate.differences().stream()).toList());
+    open(
+        call.node(),
+        verdict.proof().filter(_ -> claims.digest(call.node()).equals(call.subject())));
+  }
+
+  private void open(Node node, Optional<StandingProof> standing) {
+    GateMemory gate = run.gate(node);
     gate.revision++;
     gate.state = GateMemory.State.OPEN;
     gate.opened = Optional.of(run.now);
@@ -386,8 +364,17 @@ final class ApprovalRequests {
     gate.digest = request.digest();
     gate.digests.put(gate.revision, gate.digest);
     if (reviews.contains(gate, gate.parts)) {
-      pass(gate);
+      pass(gate, Optional.empty());
       reviews.contained(node);
+      return;
+    }
+    if (standing.isPresent()) {
+      pass(gate, standing);
+      run.note(
+          Text.of(
+              "standing.passed",
+              standing.get().request().body().id(),
+              String.join(", ", standing.get().grantors())));
       return;
     }
     timers.begin(node);
@@ -395,9 +382,9 @@ final class ApprovalRequests {
   }
 
   /** Marks the gate as passed. {@code Walker.atGate} resumes the waiting steps in the next walk. */
-  void pass(GateMemory gate) {
+  void pass(GateMemory gate, Optional<StandingProof> standing) {
     gate.state = GateMemory.State.PASSED;
-    gate.pass();
+    gate.pass(standing);
     gate.passed = Optional.of(run.now);
     run.sayOfWaiters(gate, Text.EMPTY);
   }
@@ -431,6 +418,7 @@ final class ApprovalRequests {
       if (entry.getValue().path().equals(node.path)
           && (purpose == Purpose.GATE_LOOK
               || purpose == Purpose.GATE_POLICY
+              || purpose == Purpose.GATE_STANDING
               || purpose == Purpose.GATE_PLACE)) {
         run.dropCall(entry.getKey());
       }

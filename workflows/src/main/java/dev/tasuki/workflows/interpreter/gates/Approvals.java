@@ -3,14 +3,18 @@ package dev.tasuki.workflows.interpreter.gates;
 import com.google.common.collect.Comparators;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.SharedCall;
 import dev.tasuki.protocol.approval.ApprovalRequest;
 import dev.tasuki.protocol.approval.FactChange;
 import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.protocol.approval.GateRequest;
 import dev.tasuki.protocol.approval.GateStep;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.script.WrittenScript;
+import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.view.asked.ShownScript;
 import dev.tasuki.runs.view.parts.ApprovalWindow;
 import dev.tasuki.runs.view.parts.CoveredStep;
@@ -323,5 +327,50 @@ final class Approvals {
       }
     }
     return differences;
+  }
+
+  GateRequest gateRequest(Node node) {
+    return new GateRequest(
+        run.runbook.definition().id(),
+        node.path,
+        Risk.ofWord(run.gate(node).risk),
+        run.target(node),
+        node.gate().orElseThrow().approvers(),
+        run.start.body().occasion().flatMap(Occasion::severity));
+  }
+
+  /** Every call of the step carries these values, but not the code of a script. */
+  static SortedMap<String, Object> withoutCode(String action, SortedMap<String, Object> input) {
+    SortedMap<String, Object> values = new TreeMap<>(input);
+    if (ScriptRules.applyTo(action)) {
+      values.keySet().removeAll(SharedCall.CODE);
+    }
+    return values;
+  }
+
+  /**
+   * The earlier approval of a step that is already running, which the new approval request keeps.
+   */
+  Optional<GateMemory.Part> running(Node covered, List<GateMemory.Part> before) {
+    Optional<GateMemory.Part> approved =
+        before.stream().filter(part -> part.path().equals(covered.path)).findFirst();
+    return switch (run.step(covered).phase()) {
+      case StepPhase.Acting _, StepPhase.Resting _, StepPhase.Probing _, StepPhase.Sealing _ ->
+          approved;
+      case StepPhase.Switched _ -> approved.filter(_ -> run.step(covered).tries.began());
+      case StepPhase.Idle _,
+          StepPhase.AtGate _,
+          StepPhase.AtForm _,
+          StepPhase.Placing _,
+          StepPhase.Locking _,
+          StepPhase.Guarding _,
+          StepPhase.Entering _,
+          StepPhase.Looking _,
+          StepPhase.Inside _,
+          StepPhase.Holding _,
+          StepPhase.Leaving _,
+          StepPhase.Over _ ->
+          Optional.empty();
+    };
   }
 }

@@ -208,7 +208,7 @@ final class GateDecisions {
     if (decision.body().breakGlass()
         || Quorum.reached(gate.policy.orElseThrow(), gate.approved())) {
       requests.close(node);
-      requests.pass(gate);
+      requests.pass(gate, Optional.empty());
     }
   }
 

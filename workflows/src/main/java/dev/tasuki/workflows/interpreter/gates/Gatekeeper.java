@@ -3,6 +3,7 @@ package dev.tasuki.workflows.interpreter.gates;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.notice.Paged;
+import dev.tasuki.protocol.standing.StandingClaim;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Person;
@@ -54,6 +55,11 @@ public final class Gatekeeper {
         (call, failure) -> requests.cannotAsk(call.node(), failure));
     on.callAbout(Purpose.GATE_LOOK, Look.class, requests::looked, requests::cannotLook);
     on.call(Purpose.GATE_POLICY, GatePolicy.class, requests::policyKnown, requests::cannotAsk);
+    on.callAbout(
+        Purpose.GATE_STANDING,
+        StandingClaim.Verdict.class,
+        requests::claimed,
+        (call, failure) -> requests.claimed(call, StandingClaims.unanswered(failure)));
     on.timer(Purpose.GATE_REMINDER, timers::remind);
     on.timer(Purpose.GATE_EXPIRES, requests::expired);
     on.call(
@@ -127,7 +133,10 @@ public final class Gatekeeper {
     }
     List<Text> differences =
         approvals.differences(gate, node, run.step(node).inputs.values(), Optional.empty());
-    Optional<Text> old = approvals.tooOld(gate);
+    Optional<Text> old =
+        approvals
+            .tooOld(gate)
+            .or(() -> StandingClaims.whyNotAfterHold(run.gate(gate), run.step(node)));
     if (!differences.isEmpty() || old.isPresent()) {
       ask(gate, node, old.map(List::of).orElse(differences));
       return false;

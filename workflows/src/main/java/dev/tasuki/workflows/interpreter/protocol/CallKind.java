@@ -12,6 +12,7 @@ import dev.tasuki.protocol.approval.ReviewAsked;
 import dev.tasuki.protocol.lock.LockAnswer;
 import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.protocol.pause.SwitchWaits;
+import dev.tasuki.protocol.standing.StandingClaim;
 import dev.tasuki.record.Target;
 
 /** The kind of a call, which determines its result type and whether Temporal may retry it. */
@@ -26,6 +27,8 @@ public enum CallKind {
   FOLLOW(ExecutionReport.class),
   RELEASE(Boolean.class),
   POLICY(GatePolicy.class),
+  /** Asks whether a standing approval covers a gate. */
+  STANDING(StandingClaim.Verdict.class),
   PLACE(Target.class),
   LOCK(LockAnswer.class),
   EVIDENCE(EvidenceReference.class),

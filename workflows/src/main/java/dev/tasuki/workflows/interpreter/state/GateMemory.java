@@ -13,6 +13,7 @@ import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.standing.StandingProof;
 import dev.tasuki.runs.view.parts.ApprovalWindow;
 import dev.tasuki.runs.view.parts.CleanupStep;
 import dev.tasuki.runs.view.parts.CoveredStep;
@@ -94,9 +95,15 @@ public final class GateMemory {
   public record Covered(
       boolean aside, String path, String leaf, SortedMap<String, String> deferred) {}
 
-  /** An approval request that has passed, with the decisions that approved it. */
+  /**
+   * An approval request that has passed, with the decisions or the standing approval that approved
+   * it.
+   */
   public record Passage(
-      ApprovalRequest question, List<Covered> covered, List<Signed<DecisionRecord>> decisions) {}
+      ApprovalRequest question,
+      List<Covered> covered,
+      List<Signed<DecisionRecord>> decisions,
+      Optional<StandingProof> standing) {}
 
   /** The steps that wait for the answer. */
   public List<String> waiters = new ArrayList<>();
@@ -173,10 +180,11 @@ public final class GateMemory {
   }
 
   /** Records that the current revision has passed. */
-  public void pass() {
+  public void pass(Optional<StandingProof> standing) {
     passages.put(
         revision,
-        new Passage(question.orElseThrow(), List.copyOf(covered), List.copyOf(decisions)));
+        new Passage(
+            question.orElseThrow(), List.copyOf(covered), List.copyOf(decisions), standing));
   }
 
   public static DigestTree tree(List<Covered> covered) {
@@ -213,12 +221,22 @@ public final class GateMemory {
         if (one.aside() == aside && one.path().equals(path)) {
           DigestTree tree = trees.computeIfAbsent(passed, _ -> tree(passage.covered()));
           return new GateProof(
-              passage.question(), aside, tree.proof(i), one.deferred(), passage.decisions());
+              passage.question(),
+              aside,
+              tree.proof(i),
+              one.deferred(),
+              passage.decisions(),
+              passage.standing());
         }
       }
     }
     return new GateProof(
-        passage.question(), aside, List.of(), new TreeMap<>(), passage.decisions());
+        passage.question(),
+        aside,
+        List.of(),
+        new TreeMap<>(),
+        passage.decisions(),
+        passage.standing());
   }
 
   public Optional<Part> part(String path) {
@@ -301,5 +319,10 @@ public final class GateMemory {
   /** Returns a line of {@link #asked} in translatable form. */
   public Text askedText(String line) {
     return askedTexts.getOrDefault(line, Text.literal(line));
+  }
+
+  /** The standing approval under which a revision has passed, if any. */
+  public Optional<StandingProof> standing(int passed) {
+    return Optional.ofNullable(passages.get(passed)).flatMap(Passage::standing);
   }
 }

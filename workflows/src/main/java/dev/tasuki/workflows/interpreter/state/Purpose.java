@@ -30,6 +30,8 @@ public enum Purpose {
   GATE_LOOK(Meanwhile.WORKS),
   @JsonProperty("gate-policy")
   GATE_POLICY(Meanwhile.WORKS),
+  @JsonProperty("gate-standing")
+  GATE_STANDING(Meanwhile.WORKS),
   @JsonProperty("backoff")
   BACKOFF(Meanwhile.WORKS),
   @JsonProperty("between-tries")

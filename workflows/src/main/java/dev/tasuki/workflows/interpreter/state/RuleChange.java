@@ -134,7 +134,9 @@ public enum RuleChange {
   /**
    * Before, a step whose request could not be prepared stayed held until the cleanups had ended.
    */
-  ENDING_DROPS_IDLE_HOLDS(10);
+  ENDING_DROPS_IDLE_HOLDS(10),
+  /** The gate of an unattended run first asks for a standing approval. */
+  STANDING_APPROVALS(10);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;

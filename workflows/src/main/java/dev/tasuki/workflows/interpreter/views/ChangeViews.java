@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.interpreter.views;
 
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runs.standing.StandingProof;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.parts.ChangeTry;
 import dev.tasuki.runs.view.parts.RunChange;
@@ -54,7 +55,7 @@ record ChangeViews(Run run) {
         label(node),
         step.state() == StepState.DONE,
         change.undo(),
-        run.decisions(node).stream().map(it -> it.body().person().name()).distinct().toList(),
+        approvers(node),
         tries.isEmpty()
             ? step.time.ended().or(() -> step.time.started()).orElse(run.now)
             : tries.getLast().at(),
@@ -102,5 +103,19 @@ record ChangeViews(Run run) {
     return node.step instanceof Step.Action action && action.head().title().isEmpty()
         ? action.awsOperation().map(operation -> operation + ": " + label).orElse(label)
         : label;
+  }
+
+  private List<String> approvers(Node node) {
+    return run.step(node)
+        .tries
+        .approval()
+        .flatMap(it -> run.gate(run.tree.node(it.gate())).standing(it.revision()))
+        .map(StandingProof::grantors)
+        .orElseGet(
+            () ->
+                run.decisions(node).stream()
+                    .map(it -> it.body().person().name())
+                    .distinct()
+                    .toList());
   }
 }

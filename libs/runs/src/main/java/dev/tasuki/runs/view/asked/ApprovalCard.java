@@ -142,7 +142,7 @@ public record ApprovalCard(
     CardRows rows = new CardRows(language, times);
     rows.add(
         WARNING,
-        "differences",
+        request.revision() == 1 ? "why-asked" : "differences",
         request.differenceTexts().stream()
             .map(StepTitles.of(run)::in)
             .map(it -> it.in(language, times))

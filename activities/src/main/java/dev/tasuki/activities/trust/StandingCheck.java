@@ -1,0 +1,280 @@
+package dev.tasuki.activities.trust;
+
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.protocol.approval.GateProof;
+import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.protocol.journal.StandingEntries;
+import dev.tasuki.protocol.policy.Quorum;
+import dev.tasuki.protocol.standing.StandingClaim;
+import dev.tasuki.protocol.standing.StandingJudge;
+import dev.tasuki.protocol.standing.StandingWatch;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.standing.BoundedChange;
+import dev.tasuki.runs.standing.RootRun;
+import dev.tasuki.runs.standing.StandingApproval;
+import dev.tasuki.runs.standing.StandingEvent;
+import dev.tasuki.runs.standing.StandingProof;
+import dev.tasuki.runs.standing.StandingRecord;
+import dev.tasuki.runs.standing.StandingTerms;
+import dev.tasuki.runs.standing.StandingUse;
+import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Checks gates and changes against standing approvals. It takes the sender and the parameters from
+ * the signed start, and the inputs from the call that the handler is about to get.
+ */
+public final class StandingCheck {
+  /** With the fence, a revocation stops new changes as soon as a pause does. */
+  private static final Duration FRESH = Duration.ofSeconds(2);
+
+  private final StandingJudge judge;
+  private final StandingWatch watch;
+  private final SignedStarts starts;
+  private final Function<GateRequest, GatePolicy> policy;
+  private final Map<String, Seen> seen = new HashMap<>();
+
+  private record Seen(Instant at, StandingApproval approval, List<Person> grantors) {}
+
+  public StandingCheck(
+      StandingJudge judge,
+      StandingWatch watch,
+      RunHistories histories,
+      Function<GateRequest, GatePolicy> policy,
+      String taskQueue) {
+    this.judge = judge;
+    this.watch = watch;
+    this.starts = new SignedStarts(judge.verifier(), histories, taskQueue);
+    this.policy = policy;
+  }
+
+  /** Counts a use of the newest standing approval that covers the gate, or says why none does. */
+  public StandingClaim.Verdict claim(StandingClaim claim) {
+    Caller caller = new Caller(claim.run().workflowId(), claim.run().firstRunId());
+    StartRecord start = starts.signed(caller);
+    RunReference root = starts.root(caller).orElse(claim.run());
+    if (judge.settings().rule(root.runbook(), start.target().name()).isEmpty()) {
+      return new StandingClaim.Verdict(Optional.empty(), List.of());
+    }
+    watch.journal().catchUp();
+    List<Text> why = new ArrayList<>();
+    for (StandingApproval approval : candidates(root, start)) {
+      try {
+        return new StandingClaim.Verdict(
+            Optional.of(use(watch.settle(approval), claim, start, root)), List.of());
+      } catch (RunbookException e) {
+        if (e.error() != RunbookError.APPROVAL_STALE) {
+          throw e;
+        }
+        why.add(e.text());
+      }
+    }
+    return new StandingClaim.Verdict(Optional.empty(), why);
+  }
+
+  /**
+   * A run keeps to the approval that it has begun with. One that has ended only explains why the
+   * run asks.
+   */
+  private List<StandingApproval> candidates(RunReference root, StartRecord start) {
+    List<StandingApproval> own =
+        watch.board().approvals().reversed().stream()
+            .filter(
+                it ->
+                    it.terms().runbook().equals(root.runbook())
+                        && it.terms().target().equals(start.target().name()))
+            .toList();
+    List<StandingApproval> used =
+        own.stream().filter(it -> it.useBy(key(root)).isPresent()).toList();
+    if (!used.isEmpty()) {
+      return used;
+    }
+    List<StandingApproval> open =
+        own.stream().filter(it -> it.whyOver(watch.clock().instant()).isEmpty()).toList();
+    return open.isEmpty() ? own.stream().limit(1).toList() : open;
+  }
+
+  private StandingProof use(
+      StandingApproval approval, StandingClaim claim, StartRecord start, RunReference root) {
+    StandingRecord request = approval.request().body();
+    List<String> grantors = quorum(inForce(approval, watch.clock().instant()), claim.gate());
+    checkBounds(request, start, claim.changes());
+    if (claim.attended()) {
+      throw outside(request.id(), Text.of("standing.outside.attended"));
+    }
+    List<String> objects =
+        claim.changes().stream().flatMap(it -> it.objects().stream()).distinct().toList();
+    StandingApproval after =
+        count(
+            new StandingEvent.Used(
+                request.id(),
+                approval.revision(),
+                key(root),
+                claim.run().workflowId(),
+                claim.request(),
+                objects));
+    StandingProof proof =
+        new StandingProof(
+            approval.request(),
+            approval.grants().stream()
+                .filter(it -> grantors.contains(it.body().person().name()))
+                .toList());
+    watch
+        .journal()
+        .append(StandingEntries.use(proof, after.useBy(key(root)).orElseThrow(), judge.verifier()));
+    return proof;
+  }
+
+  /**
+   * Checks a change that the approval request in its proof is known to cover.
+   *
+   * @return who has granted it
+   * @throws RunbookException {@code APPROVAL_STALE} if the run has to ask approvers
+   */
+  List<String> check(ActionCall call, ContractFacts facts, GateRequest gate, Caller caller) {
+    GateProof proof = call.approval().orElseThrow();
+    StandingProof standing = proof.standing().orElseThrow();
+    StandingRecord request = standing.request().body();
+    if (standing.grants().isEmpty() || judge.genuine(standing).size() < standing.grants().size()) {
+      throw unproven(call);
+    }
+    BoundedChange change =
+        new BoundedChange(
+            call.step(),
+            facts.action(),
+            facts.risk().changes() ? gate.risk() : facts.risk(),
+            call.target().name(),
+            proof.aside(),
+            call.input(),
+            List.of(),
+            call.approvedFacts().orElseGet(TreeMap::new),
+            facts.schema().targetFields());
+    checkBounds(request, starts.signed(caller), List.of(change));
+    if (proof.aside()) {
+      // The history proof shows that the run has passed its gate. A suspension must not stop its
+      // rollback.
+      return standing.grantors();
+    }
+    RunReference root = starts.root(caller).orElse(call.run());
+    String asked = proof.question().digest();
+    Seen now = current(request.id(), it -> useOf(it, root, asked).isPresent());
+    StandingUse use =
+        useOf(now.approval, root, asked)
+            .filter(_ -> now.approval.request().body().equals(request))
+            .orElseThrow(() -> outside(request.id(), Text.of("standing.outside.use-over")));
+    List<String> grantors = quorum(now, gate);
+    if (!use.objects().containsAll(change.objects())) {
+      var _ =
+          count(
+              new StandingEvent.Used(
+                  request.id(),
+                  use.revision(),
+                  key(root),
+                  call.run().workflowId(),
+                  asked,
+                  change.objects()));
+    }
+    return grantors;
+  }
+
+  /** Runs directly before a request is sent, however long the handler has prepared it. */
+  void checkInForce(StandingProof proof) {
+    var _ = current(proof.request().body().id(), _ -> true);
+  }
+
+  private static RootRun key(RunReference root) {
+    return new RootRun(root.workflowId(), root.firstRunId());
+  }
+
+  private static Optional<StandingUse> useOf(
+      StandingApproval approval, RunReference root, String request) {
+    return approval
+        .useBy(key(root))
+        .filter(use -> use.revision() == approval.revision() && use.requests().contains(request));
+  }
+
+  /** The calls of a loop share one reading, unless it is too old to have their use. */
+  private synchronized Seen current(String id, Predicate<StandingApproval> suffices) {
+    Instant now = watch.clock().instant();
+    seen.values()
+        .removeIf(
+            it ->
+                Duration.between(it.at, now).abs().compareTo(FRESH) >= 0
+                    || it.approval.whyOver(now).isPresent());
+    Seen known = seen.get(id);
+    if (known == null || !suffices.test(known.approval)) {
+      seen.remove(id);
+      known =
+          inForce(
+              watch.board().find(id).orElseThrow(() -> outside(id, Text.of("standing.gone"))), now);
+      seen.put(id, known);
+    }
+    return known;
+  }
+
+  private Seen inForce(StandingApproval approval, Instant now) {
+    StandingJudge.Status status = judge.status(approval, now);
+    if (status.state() != StandingJudge.State.ACTIVE) {
+      throw outside(approval.id(), status.says());
+    }
+    return new Seen(now, approval, judge.grantors(approval));
+  }
+
+  /**
+   * An incident's severity, for example, can make this gate stricter than those that were foreseen.
+   */
+  private List<String> quorum(Seen now, GateRequest gate) {
+    if (!Quorum.reached(policy.apply(gate), now.grantors)) {
+      throw outside(now.approval.id(), Text.of("standing.outside.quorum"));
+    }
+    return now.grantors.stream().map(Person::name).toList();
+  }
+
+  private void checkBounds(StandingRecord request, StartRecord start, List<BoundedChange> changes) {
+    if (judge.settings().protectedFrom().filter(start.at()::isAfter).isEmpty()) {
+      throw outside(request.id(), Text.of("standing.unprotected"));
+    }
+    StandingTerms terms = request.terms();
+    Optional<Text> why =
+        terms
+            .whyOutside(start)
+            .or(() -> changes.stream().flatMap(it -> terms.whyOutside(it).stream()).findFirst());
+    if (why.isPresent()) {
+      throw outside(request.id(), why.get());
+    }
+  }
+
+  /** One at a time, because Temporal takes only ten updates of a workflow at once. */
+  private synchronized StandingApproval count(StandingEvent.Used used) {
+    try {
+      return watch.registry().apply(used);
+    } catch (RunbookException e) {
+      throw e.error().category().passing() ? e : outside(used.id(), e.text());
+    }
+  }
+
+  private static RunbookException outside(String id, Text why) {
+    return new RunbookException(RunbookError.APPROVAL_STALE, Text.of("standing.outside", id, why));
+  }
+
+  static RunbookException unproven(ActionCall call) {
+    return new RunbookException(
+        RunbookError.APPROVAL_UNPROVEN,
+        Text.of("approval.unproven", call.step(), Text.of("standing.not-granted")));
+  }
+}

@@ -1,0 +1,250 @@
+package dev.tasuki.activities.trust;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.configuration.policy.StandingRule;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.protocol.approval.GateProof;
+import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.standing.StandingClaim;
+import dev.tasuki.protocol.standing.StandingJudge;
+import dev.tasuki.protocol.standing.StandingRegistry;
+import dev.tasuki.protocol.standing.StandingSettings;
+import dev.tasuki.protocol.standing.StandingWatch;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runs.signature.SigningKeys;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.standing.GrantRecord;
+import dev.tasuki.runs.standing.RootRun;
+import dev.tasuki.runs.standing.StandingApproval;
+import dev.tasuki.runs.standing.StandingBoard;
+import dev.tasuki.runs.standing.StandingEvent;
+import dev.tasuki.runs.standing.StandingProof;
+import dev.tasuki.runs.standing.StandingRecord;
+import dev.tasuki.runs.standing.StandingTerms;
+import dev.tasuki.runs.standing.ValueBound;
+import dev.tasuki.runs.view.RunView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The worker judges each call by itself, whatever the run has claimed at its gate. */
+final class StandingCheckTest {
+  private static final Person SCHEDULE = new Person("schedule:node-replace", List.of());
+
+  private final Forgery run = new Forgery();
+  private final Installation installation = new Installation();
+  private final StandingRecord request =
+      new StandingRecord(
+          "sa-1",
+          new StandingTerms(
+              "node-replace",
+              Forgery.RUNBOOK.digest(),
+              "prod-a",
+              SCHEDULE.name(),
+              new ValueBound.Anything(),
+              new TreeMap<>(),
+              new TreeMap<>(Map.of("node", ValueBound.parse("ip-10-0-1-17,ip-10-0-1-18"))),
+              new TreeMap<>(),
+              Risk.DISRUPTIVE,
+              List.of(new StandingTerms.GateKind(Risk.DISRUPTIVE, List.of())),
+              List.of(),
+              1,
+              1,
+              Forgery.NOW.plus(Duration.ofDays(1))),
+          Forgery.REQUESTER,
+          "nightly",
+          Forgery.NOW);
+  private Instant now = Forgery.NOW;
+  private final StandingCheck check =
+      new StandingCheck(
+          new StandingJudge(installation, Forgery.KEYS.verifier()),
+          new StandingWatch(installation, Journal.NONE, () -> now),
+          run,
+          _ -> installation.oneOfSre,
+          Forgery.QUEUE);
+  private final Trust trust = run.trust(now).with(check);
+
+  /** The node is not known at the gate, so only the worker's check of the call can bound it. */
+  @BeforeEach
+  void grant() {
+    run.start =
+        new StartRecord(
+            Forgery.RUN,
+            Forgery.RUNBOOK.digest(),
+            new TreeMap<>(),
+            Forgery.TARGET,
+            SCHEDULE,
+            Mode.EXECUTE,
+            "",
+            Optional.empty(),
+            now);
+    run.signed = Forgery.KEYS.signer().sign(run.start);
+    run.begun().deferred.put("node", "${params.node}");
+    installation.apply(new StandingEvent.Requested(Forgery.KEYS.signer().sign(request)));
+    installation.apply(new StandingEvent.Decided(decision(Forgery.HANAKO, true, Forgery.KEYS)));
+  }
+
+  private Signed<GrantRecord> decision(Person person, boolean granted, SigningKeys keys) {
+    return keys.signer()
+        .sign(new GrantRecord(request.id(), request.digest(), 1, granted, person, "checked", now));
+  }
+
+  private StandingClaim.Verdict claim(boolean attended) {
+    return check.claim(
+        new StandingClaim(
+            run.call(Optional.empty()).run(),
+            new GateRequest("node-replace", "act", Risk.DISRUPTIVE, Forgery.TARGET, List.of()),
+            run.question().digest(),
+            List.of(),
+            attended));
+  }
+
+  private ActionCall call(StandingProof proof) {
+    return run.call(
+        Optional.of(
+            new GateProof(
+                run.question(),
+                false,
+                run.inclusionProof(false),
+                run.deferred,
+                List.of(),
+                Optional.of(proof))));
+  }
+
+  private List<String> change(StandingProof proof) {
+    return trust.checkChange(call(proof), run.contract(), run.caller()).approvers();
+  }
+
+  private StandingProof proofWith(Signed<GrantRecord> grant) {
+    return new StandingProof(Forgery.KEYS.signer().sign(request), List.of(grant));
+  }
+
+  @Test
+  void resolvedInputsLossesAndObjectsAreBounded() {
+    StandingProof proof = claim(false).proof().orElseThrow();
+    assertThat(change(proof)).containsExactly("hanako");
+
+    run.facts.put("localDataLost", List.of("shop/cache-0"));
+    assertThatThrownBy(() -> change(proof)).hasMessageContaining("local data");
+    run.facts.remove("localDataLost");
+    run.input.put("node", "ip-10-0-1-99");
+    assertThatThrownBy(() -> change(proof)).hasMessageContaining("The value of node");
+    run.input.put("node", "ip-10-0-1-18");
+    assertThatThrownBy(() -> change(proof)).hasMessageContaining("2 objects");
+  }
+
+  @Test
+  void aProofCountsOnlyWithGenuineGrantsAndACountedUse() {
+    assertThat(claim(true).proof()).isEmpty();
+    assertThatThrownBy(() -> change(proofWith(decision(Forgery.HANAKO, true, Forgery.KEYS))))
+        .hasMessageContaining("current uses");
+
+    assertThat(claim(false).proof()).isPresent();
+    assertThatThrownBy(() -> change(proofWith(decision(Forgery.REQUESTER, true, Forgery.KEYS))))
+        .hasMessageContaining("no valid grant");
+    assertThatThrownBy(
+            () -> change(proofWith(decision(Forgery.HANAKO, true, SigningKeys.make("starter-1")))))
+        .isInstanceOfSatisfying(
+            RunbookException.class,
+            e -> assertThat(e.error()).isEqualTo(RunbookError.SIGNATURE_REFUSED));
+  }
+
+  @Test
+  void aRevocationStopsAChangeThatIsAlreadyBeingPrepared() {
+    StandingProof proof = claim(false).proof().orElseThrow();
+    assertThat(change(proof)).isNotEmpty();
+
+    installation.apply(new StandingEvent.Decided(decision(Forgery.TARO, false, Forgery.KEYS)));
+    now = now.plusSeconds(2);
+
+    assertThatThrownBy(() -> trust.checkBeforeSending(call(proof)))
+        .hasMessageContaining("revoked by taro");
+  }
+
+  @Test
+  void itLapsesWithItsGrantorsRightAndIsSuspendedByAFailoverAfterTheGrant() {
+    installation.setBack = now.minusSeconds(1);
+    run.members.put("hanako", Optional.empty());
+    assertThat(claim(false).why().getFirst().english()).contains("lapsed");
+
+    run.members.clear();
+    installation.setBack = now.plusSeconds(1);
+    assertThat(claim(false).why().getFirst().english()).contains("suspended");
+  }
+
+  @Test
+  void aRunThatWasTerminatedSuspendsIt() {
+    installation.apply(
+        new StandingEvent.Used(request.id(), 1, new RootRun("gone", "1"), "gone", "", List.of()));
+
+    assertThat(claim(false).why().getFirst().english()).contains("suspended", "the run gone");
+  }
+
+  private final class Installation implements StandingRegistry, StandingSettings {
+    final GatePolicy oneOfSre =
+        new GatePolicy(List.of(List.of("@sre")), Duration.ofHours(1), Duration.ofHours(1));
+    Instant setBack = Instant.EPOCH;
+    private StandingBoard board = StandingBoard.EMPTY;
+
+    @Override
+    public StandingBoard board() {
+      return board;
+    }
+
+    @Override
+    public StandingApproval apply(StandingEvent event) {
+      board = board.after(event, now);
+      return board.find(event.id()).orElseThrow();
+    }
+
+    @Override
+    public Optional<Instant> setBackAt() {
+      return Optional.of(setBack);
+    }
+
+    @Override
+    public Optional<RunView> view(String id) {
+      return Optional.empty();
+    }
+
+    @Override
+    public Optional<StandingRule> rule(String runbook, String target) {
+      return Optional.of(
+          new StandingRule(List.of(runbook), List.of(target), Risk.DISRUPTIVE, Duration.ofDays(1)));
+    }
+
+    @Override
+    public Optional<Instant> protectedFrom() {
+      return Optional.of(Instant.EPOCH);
+    }
+
+    @Override
+    public GatePolicy policy(String runbook, String target, StandingTerms.GateKind gate) {
+      return oneOfSre;
+    }
+
+    @Override
+    public Optional<Person> grantor(Person signed, Instant at, StandingTerms terms) {
+      return run.members.getOrDefault(signed.name(), Optional.of(signed));
+    }
+
+    @Override
+    public Optional<String> binding(String name) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package dev.tasuki.protocol.standing;
+
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.runs.standing.BoundedChange;
+import dev.tasuki.runs.standing.StandingProof;
+import dev.tasuki.values.message.Text;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A run's question whether a standing approval covers one of its gates.
+ *
+ * @param request the digest of the approval request that the run would open
+ * @param attended whether a step was held or a form was given out, which no standing approval
+ *     covers
+ */
+public record StandingClaim(
+    RunReference run,
+    GateRequest gate,
+    String request,
+    List<BoundedChange> changes,
+    boolean attended) {
+  /**
+   * The worker's answer.
+   *
+   * @param why the bounds that the run has met; empty if it is covered, or its runbook has no
+   *     standing approval
+   */
+  public record Verdict(Optional<StandingProof> proof, List<Text> why) {}
+}

@@ -1,0 +1,170 @@
+package dev.tasuki.protocol.standing;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.tasuki.configuration.policy.StandingRule;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.protocol.policy.Quorum;
+import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.standing.GrantRecord;
+import dev.tasuki.runs.standing.StandingApproval;
+import dev.tasuki.runs.standing.StandingProof;
+import dev.tasuki.runs.standing.StandingRecord;
+import dev.tasuki.runs.standing.StandingTerms;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.DurationText;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Says whether a standing approval is in force, by its signatures and by today's settings. */
+public record StandingJudge(StandingSettings settings, Verifier verifier) {
+  /** Only an active one passes gates. */
+  public enum State {
+    @JsonProperty("waiting")
+    WAITING,
+    @JsonProperty("suspended")
+    SUSPENDED,
+    /** Its grantors no longer make a quorum. */
+    @JsonProperty("lapsed")
+    LAPSED,
+    @JsonProperty("active")
+    ACTIVE,
+    /** The policy no longer allows it, or something that it binds has changed. */
+    @JsonProperty("outdated")
+    OUTDATED,
+    @JsonProperty("expired")
+    EXPIRED,
+    @JsonProperty("revoked")
+    REVOKED;
+
+    public boolean awaitsGrants() {
+      return compareTo(ACTIVE) < 0;
+    }
+  }
+
+  /** A state, and a sentence that explains it. */
+  public record Status(State state, Text says) {}
+
+  public Status status(StandingApproval approval, Instant now) {
+    Optional<Text> over = approval.whyOver(now);
+    if (over.isPresent()) {
+      return new Status(
+          approval.revocation().isPresent() ? State.REVOKED : State.EXPIRED, over.get());
+    }
+    try {
+      checkAllowed(verifier.verify(approval.request()));
+      return byQuorum(approval);
+    } catch (RunbookException e) {
+      return new Status(State.OUTDATED, e.text());
+    }
+  }
+
+  private Status byQuorum(StandingApproval approval) {
+    List<Person> grantors = grantors(approval);
+    List<GatePolicy> policies = policies(approval.terms());
+    List<String> awaited =
+        policies.stream()
+            .flatMap(it -> Quorum.missing(it, grantors).stream())
+            .flatMap(List::stream)
+            .distinct()
+            .toList();
+    if (awaited.isEmpty() && !grantors.isEmpty()) {
+      return new Status(
+          State.ACTIVE,
+          Text.of(
+              "standing.active",
+              approval.terms().until(),
+              String.join(", ", grantors.stream().map(Person::name).toList())));
+    }
+    Text waits = Text.of("standing.waiting", String.join(", ", awaited));
+    List<Person> signed = approval.grants().stream().map(it -> it.body().person()).toList();
+    if (policies.stream().allMatch(it -> Quorum.reached(it, signed))) {
+      return new Status(State.LAPSED, Text.join(" ", Text.of("standing.lapsed"), waits));
+    }
+    return approval
+        .suspension()
+        .map(
+            why ->
+                new Status(
+                    State.SUSPENDED, Text.join(" ", Text.of("standing.suspended", why), waits)))
+        .orElse(new Status(State.WAITING, waits));
+  }
+
+  /**
+   * Throws unless the policy allows standing approvals there, and the installation protects them.
+   */
+  public StandingRule rule(String runbook, String target) {
+    StandingRule rule =
+        settings
+            .rule(runbook, target)
+            .orElseThrow(() -> notAllowed(Text.of("standing.no-rule", runbook, target)));
+    if (settings.protectedFrom().isEmpty()) {
+      throw notAllowed(Text.of("standing.unprotected"));
+    }
+    return rule;
+  }
+
+  /** Throws if the request goes beyond the policy, or binds something that has changed. */
+  public void checkAllowed(StandingRecord request) {
+    StandingTerms terms = request.terms();
+    StandingRule rule = rule(terms.runbook(), terms.target());
+    if (!rule.risk().atLeast(terms.risk())
+        || terms.until().isAfter(request.at().plus(rule.longest()))) {
+      throw notAllowed(
+          Text.of("standing.beyond-rule", rule.risk().word(), DurationText.write(rule.longest())));
+    }
+    terms
+        .bindings()
+        .forEach(
+            (name, digest) -> {
+              if (!settings.binding(name).map(Json::digestOfText).equals(Optional.of(digest))) {
+                throw notAllowed(Text.of("standing.rebound", name));
+              }
+            });
+  }
+
+  /** Who may pass each kind of gate. Neither break-glass nor an escalation counts for a grant. */
+  public List<GatePolicy> policies(StandingTerms terms) {
+    return terms.gates().stream()
+        .map(gate -> settings.policy(terms.runbook(), terms.target(), gate))
+        .toList();
+  }
+
+  /** Those whose grants count today, with their present groups. */
+  public List<Person> grantors(StandingApproval approval) {
+    SortedMap<String, Person> byName = new TreeMap<>();
+    genuine(new StandingProof(approval.request(), approval.grants())).stream()
+        .filter(grant -> grant.revision() == approval.revision())
+        .flatMap(grant -> settings.grantor(grant.person(), grant.at(), approval.terms()).stream())
+        .forEach(person -> byName.put(person.name(), person));
+    return List.copyOf(byName.values());
+  }
+
+  /**
+   * The grants of this very request, by others than its author.
+   *
+   * @throws RunbookException {@code SIGNATURE_REFUSED}
+   */
+  public List<GrantRecord> genuine(StandingProof proof) {
+    StandingRecord request = verifier.verify(proof.request());
+    String digest = request.digest();
+    return proof.grants().stream()
+        .map(verifier::verify)
+        .filter(
+            it ->
+                it.granted()
+                    && it.digest().equals(digest)
+                    && !it.person().name().equals(request.person().name()))
+        .toList();
+  }
+
+  private static RunbookException notAllowed(Text why) {
+    return new RunbookException(RunbookError.NOT_ALLOWED, why);
+  }
+}

@@ -1,0 +1,88 @@
+package dev.tasuki.runs.standing;
+
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.script.ScriptRules;
+import dev.tasuki.catalogue.systems.Notifications;
+import dev.tasuki.runs.signed.Rerun;
+import dev.tasuki.values.json.LeavesOutEmpty;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * A step under a gate, as it is compared with the bounds of a standing approval.
+ *
+ * @param cleanup whether it is an undo or {@code finally} step
+ * @param unknown the inputs that are not known yet, which the worker checks before the change
+ * @param targetFields the inputs that name what is changed
+ */
+@LeavesOutEmpty
+public record BoundedChange(
+    String path,
+    String action,
+    Risk risk,
+    String target,
+    boolean cleanup,
+    SortedMap<String, Object> input,
+    List<String> unknown,
+    SortedMap<String, Object> facts,
+    List<String> targetFields) {
+  /** The most objects that any standing approval allows. */
+  public static final int MOST_OBJECTS = 1_000;
+
+  /** The facts in which a preview lists or counts what a selector has matched. */
+  private static final List<String> SELECTED = List.of("pods", "instances", "objects");
+
+  Optional<String> runner() {
+    return Optional.ofNullable(input.get("runner"))
+        .filter(_ -> ScriptRules.applyTo(action))
+        .map(Object::toString);
+  }
+
+  /**
+   * An undo restores whatever value was there, so only its place is bounded. A missing place, such
+   * as no namespace, is a place too, except for a script, which has other fields for each runner.
+   */
+  boolean isBoundBy(String name) {
+    if (unknown.contains(name)) {
+      return false;
+    }
+    boolean place = targetFields.contains(name);
+    return input.containsKey(name) ? place || !cleanup : place && !ScriptRules.applyTo(action);
+  }
+
+  /** A key for each object that it changes, as far as those are known. */
+  public List<String> objects() {
+    boolean unplaced =
+        targetFields.isEmpty() ? !unknown.isEmpty() : !Collections.disjoint(unknown, targetFields);
+    if (cleanup || unplaced || !risk.changes() || Notifications.include(action)) {
+      return List.of();
+    }
+    SortedMap<String, Object> place = new TreeMap<>(input);
+    place.keySet().removeIf(name -> !targetFields.isEmpty() && !targetFields.contains(name));
+    long count =
+        Stream.concat(
+                place.values().stream().filter(List.class::isInstance),
+                SELECTED.stream().flatMap(name -> Stream.ofNullable(facts.get(name))))
+            .mapToLong(BoundedChange::size)
+            .reduce(1, Math::max);
+    return LongStream.range(0, Math.min(count, MOST_OBJECTS + 1))
+        .mapToObj(number -> Rerun.key(List.of(place, number)))
+        .toList();
+  }
+
+  private static long size(Object selected) {
+    return switch (selected) {
+      case Collection<?> items -> items.size();
+      case Map<?, ?> entries -> entries.size();
+      case Number count -> count.longValue();
+      default -> 1;
+    };
+  }
+}

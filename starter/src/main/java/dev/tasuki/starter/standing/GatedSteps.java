@@ -1,0 +1,79 @@
+package dev.tasuki.starter.standing;
+
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.script.ScriptCode;
+import dev.tasuki.record.Target;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.outline.Outline;
+import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.pinned.ActionFacts;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.script.WrittenScript;
+import dev.tasuki.runs.standing.StandingTerms;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The action steps of a runbook and its children, as a standing approval sees them. */
+record GatedSteps(PinnedRunbook runbook, Target target) {
+  List<PlacedStep> actions() {
+    return Stream.concat(
+            Stream.of(runbook.definition()),
+            runbook.runbooks().keySet().stream().map(id -> runbook.child(id, target).definition()))
+        .flatMap(definition -> Outline.of(definition).placedSteps().stream())
+        .filter(placed -> placed.step() instanceof Step.Action)
+        .toList();
+  }
+
+  /** The changes and scripts under gates, with their undo and {@code finally} steps. */
+  List<PlacedStep> gated() {
+    return actions().stream()
+        .filter(
+            it -> it.gated().isPresent() && (facts(it).risk().changes() || code(it).isPresent()))
+        .toList();
+  }
+
+  static Step.Action action(PlacedStep placed) {
+    return (Step.Action) placed.step();
+  }
+
+  static Optional<ScriptCode> code(PlacedStep placed) {
+    return WrittenScript.of(action(placed).action(), action(placed).with());
+  }
+
+  ActionFacts facts(PlacedStep placed) {
+    return runbook.facts(action(placed).action(), action(placed).with());
+  }
+
+  /** As at a gate, a script that only reads counts as reversible. */
+  Risk risk(PlacedStep placed) {
+    return Stream.concat(Stream.of(facts(placed).risk()), action(placed).risk().stream())
+        .reduce(Risk.REVERSIBLE, (one, other) -> one.atLeast(other) ? one : other);
+  }
+
+  List<StandingTerms.GateKind> kindsUpTo(Risk most) {
+    return gated().stream()
+        .filter(it -> !it.unwinding() && most.atLeast(risk(it)))
+        .map(
+            it ->
+                new StandingTerms.GateKind(
+                    risk(it), it.gated().orElseThrow().step().gate().orElseThrow().approvers()))
+        .distinct()
+        .toList();
+  }
+
+  /** The names for {@link StandingTerms#bindings}. A plug-in's read can decide what is changed. */
+  List<String> bindings() {
+    return Stream.of(
+            Stream.of("target " + target.name()).filter(_ -> target.isPlace()),
+            actions().stream()
+                .filter(it -> code(it).isPresent())
+                .map(it -> "runner " + action(it).with().get("runner")),
+            runbook.actions().values().stream()
+                .filter(it -> it.declared().isPresent())
+                .map(it -> "action " + it.name()))
+        .flatMap(names -> names)
+        .distinct()
+        .toList();
+  }
+}

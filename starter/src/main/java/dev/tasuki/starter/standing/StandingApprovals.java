@@ -1,0 +1,369 @@
+package dev.tasuki.starter.standing;
+
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.GrantRequest;
+import dev.tasuki.protocol.api.StandingRequest;
+import dev.tasuki.protocol.api.StandingView;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.protocol.policy.Quorum;
+import dev.tasuki.protocol.standing.ConfiguredStanding;
+import dev.tasuki.protocol.standing.StandingJudge;
+import dev.tasuki.protocol.standing.StandingWatch;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.signature.Signer;
+import dev.tasuki.runs.signed.AlertOrigin;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.standing.GrantRecord;
+import dev.tasuki.runs.standing.StandingApproval;
+import dev.tasuki.runs.standing.StandingBoard;
+import dev.tasuki.runs.standing.StandingEvent;
+import dev.tasuki.runs.standing.StandingRecord;
+import dev.tasuki.runs.standing.StandingTerms;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.starter.audit.Audit;
+import dev.tasuki.starter.decision.Decisions;
+import dev.tasuki.starter.library.Runbooks;
+import dev.tasuki.starter.library.StartableRunbook;
+import dev.tasuki.starter.run.ConfiguredTargets;
+import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.standing.TemporalStanding;
+import io.temporal.client.WorkflowClient;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Requests, grants, revokes and lists standing approvals, for every front end. Workers verify each
+ * grant again.
+ */
+@Singleton
+public final class StandingApprovals {
+  private static final int ID_DIGITS = 8;
+  private static final int LONGEST_TERMS = 16_000;
+
+  private final Runbooks runbooks;
+  private final Runs runs;
+  private final ConfiguredTargets targets;
+  private final Allowances allowances;
+  private final Signer signer;
+  private final Audit audit;
+  private final Clock clock;
+  private final ConfiguredStanding settings;
+  private final StandingJudge judge;
+  private final StandingWatch watch;
+
+  StandingApprovals(
+      TasukiConfiguration configuration,
+      WorkflowClient client,
+      Journal journal,
+      Runbooks runbooks,
+      Runs runs,
+      ConfiguredTargets targets,
+      Allowances allowances,
+      Signer signer,
+      Audit audit,
+      Clock clock) {
+    this.runbooks = runbooks;
+    this.runs = runs;
+    this.targets = targets;
+    this.allowances = allowances;
+    this.signer = signer;
+    this.audit = audit;
+    this.clock = clock;
+    this.settings = new ConfiguredStanding(configuration);
+    this.judge = new StandingJudge(settings, configuration.keys().verifier());
+    this.watch =
+        new StandingWatch(
+            new TemporalStanding(client, configuration.worker().restoredAt()), journal, clock);
+  }
+
+  /** Those that the person may view, beginning with those that wait for a grant. */
+  public List<StandingView> list(Person person) {
+    return watch.board().approvals().reversed().stream()
+        .filter(it -> mayView(person, it))
+        .map(it -> view(person, it))
+        .sorted(Comparator.comparing(StandingView::state))
+        .toList();
+  }
+
+  public StandingView show(Person person, String id) {
+    return view(person, find(person, id));
+  }
+
+  /** Whether a front end should offer to start a request from this run's values. */
+  public boolean mayStartFrom(Person person, RunView run) {
+    return hasSucceeded(run)
+        && settings.rule(run.runbook(), run.target().name()).isPresent()
+        && allowances.may(person, Verb.EXECUTE, run.runbook(), run.target());
+  }
+
+  private static boolean hasSucceeded(RunView run) {
+    return run.state() == RunState.DONE
+        && run.start().mode() == Mode.EXECUTE
+        && run.results().caveat().isEmpty()
+        && run.results().verified().orElse(true);
+  }
+
+  public StandingView request(Person person, StandingRequest request) {
+    return send(
+        person,
+        request.from(),
+        () -> {
+          Decisions.checkClick(request.clickId());
+          Instant now = now();
+          String id =
+              "sa-"
+                  + JournalEntry.shortDigest(person.name() + " " + request.clickId())
+                      .substring(0, ID_DIGITS);
+          StandingRecord record =
+              new StandingRecord(
+                  id,
+                  builder(person, request).build(now),
+                  person,
+                  requiredReason(request.reason()),
+                  now);
+          StandingTerms terms = record.terms();
+          var _ = Bounded.whole("bounds", Json.write(terms), LONGEST_TERMS);
+          allowances.check(
+              new Person(terms.startedBy(), List.of()),
+              Verb.EXECUTE,
+              terms.runbook(),
+              settings.target(terms.target()));
+          judge.checkAllowed(record);
+          var _ = judge.policies(terms);
+          return new StandingEvent.Requested(signer.sign(record));
+        });
+  }
+
+  private TermsBuilder builder(Person person, StandingRequest request) {
+    String from = request.from().strip();
+    if (runbooks.find(from).isPresent()) {
+      return builder(person, request, from, Optional.empty(), TermsBuilder.Defaults.NONE);
+    }
+    if (from.startsWith("sa-")) {
+      StandingTerms earlier = find(person, from).terms();
+      return builder(
+          person,
+          request,
+          earlier.runbook(),
+          Optional.of(earlier.target()),
+          TermsBuilder.Defaults.of(earlier));
+    }
+    if (from.contains("-") && !from.contains(":")) {
+      // No short id of a run has a hyphen, so this reports why there is no such runbook.
+      var _ = runbooks.get(from);
+    }
+    RunView run = runs.page(person, runs.find(person, from)).view();
+    if (!hasSucceeded(run)) {
+      throw TermsBuilder.wrong(Text.of("standing.run-not-done", run.id()));
+    }
+    Optional<AlertOrigin> alert =
+        run.start()
+            .alert()
+            .filter(it -> settings.configuration().alerts().containsKey(it.integration()));
+    return builder(
+        person,
+        request,
+        run.runbook(),
+        Optional.of(run.target().name()),
+        TermsBuilder.Defaults.of(alert, run.start().parameters()));
+  }
+
+  private TermsBuilder builder(
+      Person person,
+      StandingRequest request,
+      String id,
+      Optional<String> usualTarget,
+      TermsBuilder.Defaults defaults) {
+    StartableRunbook runbook = runbooks.get(id);
+    Target target =
+        targets.choose(
+            runbook.definition(),
+            request
+                .target()
+                .or(() -> usualTarget)
+                .filter(name -> !name.equals(Target.none().name())));
+    allowances.check(person, Verb.EXECUTE, id, target);
+    return new TermsBuilder(
+        judge, new GatedSteps(runbook.on(target).pin(), target), request, defaults);
+  }
+
+  public StandingView grant(Person person, String id, GrantRequest request) {
+    return send(
+        person,
+        id,
+        () -> {
+          StandingApproval approval = find(person, id);
+          StandingJudge.Status status = status(approval, steps(approval));
+          if (!status.state().awaitsGrants() && status.state() != StandingJudge.State.ACTIVE) {
+            throw new RunbookException(RunbookError.QUESTION_CLOSED, status.says());
+          }
+          if (hasAsked(person, approval)) {
+            throw new RunbookException(
+                RunbookError.REQUESTER_EXCLUDED, Text.of("standing.own-request", person.name()));
+          }
+          if (!isApprover(person, approval)) {
+            throw new RunbookException(
+                RunbookError.NOT_APPROVER, Text.of("standing.not-approver", person.name()));
+          }
+          if (request.revision() != approval.revision()
+              || !request.digest().equals(approval.request().body().digest())) {
+            throw new RunbookException(
+                RunbookError.QUESTION_CHANGED, Text.of("standing.changed", approval.id()));
+          }
+          return decision(person, approval, true, Decisions.reason(request.reason()));
+        });
+  }
+
+  /** Also declines or withdraws a request. */
+  public StandingView revoke(Person person, String id, String reason) {
+    return send(
+        person,
+        id,
+        () -> {
+          StandingApproval approval = find(person, id);
+          if (!mayRevoke(person, approval)) {
+            throw new RunbookException(
+                RunbookError.NOT_APPROVER, Text.of("standing.not-approver", person.name()));
+          }
+          return decision(person, approval, false, requiredReason(reason));
+        });
+  }
+
+  private StandingEvent decision(
+      Person person, StandingApproval approval, boolean granted, String reason) {
+    return new StandingEvent.Decided(
+        signer.sign(
+            new GrantRecord(
+                approval.id(),
+                approval.request().body().digest(),
+                approval.revision(),
+                granted,
+                person,
+                reason,
+                now())));
+  }
+
+  private StandingView send(Person person, String about, Supplier<StandingEvent> event) {
+    try {
+      if (!settings.configuration().people().members().containsKey(person.name())
+          || allowances.isAgent(person)) {
+        throw new RunbookException(RunbookError.NOT_ALLOWED, Text.of("standing.members-only"));
+      }
+      return view(person, watch.registry().apply(event.get()));
+    } catch (RunbookException e) {
+      audit.refused("standing", person.name(), Bounded.line(about, 100), e);
+      throw e;
+    }
+  }
+
+  private static String requiredReason(String reason) {
+    if (reason.isBlank()) {
+      throw new RunbookException(RunbookError.REASON_MISSING, Text.of("standing.needs-reason"));
+    }
+    return Decisions.reason(reason);
+  }
+
+  private StandingApproval find(Person person, String id) {
+    return watch
+        .board()
+        .find(id.strip())
+        .filter(it -> mayView(person, it))
+        .orElseThrow(() -> StandingBoard.unknown(id));
+  }
+
+  private boolean mayView(Person person, StandingApproval approval) {
+    return allowances.mayView(
+        person, approval.terms().runbook(), settings.target(approval.terms().target()));
+  }
+
+  private static boolean hasAsked(Person person, StandingApproval approval) {
+    return approval.request().body().person().name().equals(person.name());
+  }
+
+  private boolean isApprover(Person person, StandingApproval approval) {
+    return settings
+        .grantor(person, now(), approval.terms())
+        .filter(
+            member ->
+                judge.policies(approval.terms()).stream()
+                    .anyMatch(it -> Quorum.mayDecide(it, member)))
+        .isPresent();
+  }
+
+  /** Stopping is safe, so whoever could pause the runs may revoke it too. */
+  private boolean mayRevoke(Person person, StandingApproval approval) {
+    StandingTerms terms = approval.terms();
+    return hasAsked(person, approval)
+        || approval.grants().stream()
+            .anyMatch(it -> it.body().person().name().equals(person.name()))
+        || allowances.may(person, Verb.EXECUTE, terms.runbook(), settings.target(terms.target()))
+        || (judge.status(approval, now()).state().compareTo(StandingJudge.State.ACTIVE) <= 0
+            && isApprover(person, approval));
+  }
+
+  private Optional<GatedSteps> steps(StandingApproval approval) {
+    Target target = settings.target(approval.terms().target());
+    return runbooks
+        .find(approval.terms().runbook())
+        .map(it -> it.on(target).pin())
+        .filter(it -> it.digest().equals(approval.terms().definition()))
+        .map(it -> new GatedSteps(it, target));
+  }
+
+  private StandingJudge.Status status(StandingApproval approval, Optional<GatedSteps> steps) {
+    return steps.isEmpty() && approval.whyOver(now()).isEmpty()
+        ? new StandingJudge.Status(StandingJudge.State.OUTDATED, Text.of("standing.outside.edited"))
+        : judge.status(approval, now());
+  }
+
+  private StandingView view(Person person, StandingApproval approval) {
+    StandingRecord request = approval.request().body();
+    StandingTerms terms = request.terms();
+    Optional<GatedSteps> steps = steps(approval);
+    StandingJudge.Status status = status(approval, steps);
+    TermsText text = new TermsText(settings, terms, steps);
+    return new StandingView(
+        request.id(),
+        terms.runbook(),
+        terms.target(),
+        status.state(),
+        status.says().english(),
+        status.says(),
+        approval.revision(),
+        request.digest(),
+        request.person().name(),
+        request.reason(),
+        terms.until(),
+        text.sections(),
+        text.scripts(),
+        approval.timesUsed(),
+        approval.uses().reversed().stream()
+            .map(it -> new StandingView.Use(it.run().workflowId(), it.at(), it.result()))
+            .toList(),
+        status.state().awaitsGrants()
+            && !hasAsked(person, approval)
+            && isApprover(person, approval)
+            && judge.grantors(approval).stream().noneMatch(it -> it.name().equals(person.name())),
+        approval.whyOver(now()).isEmpty() && mayRevoke(person, approval));
+  }
+
+  private Instant now() {
+    return clock.instant().truncatedTo(ChronoUnit.MILLIS);
+  }
+}

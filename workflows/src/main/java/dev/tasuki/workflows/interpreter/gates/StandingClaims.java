@@ -1,0 +1,110 @@
+package dev.tasuki.workflows.interpreter.gates;
+
+import dev.tasuki.protocol.standing.StandingClaim;
+import dev.tasuki.runbook.pinned.ActionFacts;
+import dev.tasuki.runs.standing.BoundedChange;
+import dev.tasuki.runs.standing.StandingTerms;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.ServiceCall;
+import dev.tasuki.workflows.interpreter.protocol.CallFailure;
+import dev.tasuki.workflows.interpreter.state.GateMemory;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Asks a worker whether a standing approval covers a gate. Only a gate's first request can pass so:
+ * whatever makes a run ask again is for approvers to see.
+ */
+record StandingClaims(Run run, Approvals approvals, GateReviews reviews) {
+  /** Returns whether the request has to wait for the answer. */
+  boolean begin(Node node) {
+    GateMemory gate = run.gate(node);
+    if (gate.revision > 0
+        || !gate.policy.orElseThrow().standing()
+        || !StandingTerms.isUnattended(run.start.body())
+        || !run.memory.follows(RuleChange.STANDING_APPROVALS)) {
+      return false;
+    }
+    String digest = digest(node);
+    if (reviews.contains(gate, gate.parts)) {
+      return false;
+    }
+    boolean attended =
+        run.memory.forms.values().stream().anyMatch(form -> form.revision > 0)
+            || run.memory.steps.values().stream().anyMatch(step -> step.holds.count() > 0);
+    List<BoundedChange> changes =
+        Stream.concat(
+                gate.parts.stream().map(this::change), gate.asides.stream().map(this::cleanup))
+            .toList();
+    run.call(
+        node.path,
+        ServiceCall.GATE_STANDING,
+        digest,
+        new StandingClaim(run.reference, approvals.gateRequest(node), digest, changes, attended),
+        "standing approval for " + run.templates.label(node));
+    return true;
+  }
+
+  /** Completes the prepared request, and returns the digest that it would have now. */
+  String digest(Node node) {
+    GateMemory gate = run.gate(node);
+    gate.asides = approvals.asides(node, gate.parts);
+    gate.covered = approvals.covered(gate);
+    return approvals.approvalRequest(node, gate).digest();
+  }
+
+  private BoundedChange change(GateMemory.Part part) {
+    Node node = run.tree.node(part.path());
+    String action = node.action().action();
+    return new BoundedChange(
+        part.path(),
+        action,
+        run.tree.risk(node),
+        run.target(node).name(),
+        false,
+        Approvals.withoutCode(action, part.input()),
+        List.copyOf(part.deferred().keySet()),
+        part.facts(),
+        run.facts(node).targetFields());
+  }
+
+  /** A step of a loop whose items are unknown has the highest risk of its action. */
+  private BoundedChange cleanup(GateMemory.Aside aside) {
+    Node node = run.tree.node(aside.at());
+    boolean exists = aside.at().equals(aside.path());
+    ActionFacts facts = exists ? run.facts(node) : run.runbook.facts(aside.action());
+    return new BoundedChange(
+        aside.path(),
+        aside.action(),
+        exists ? run.tree.risk(node) : facts.risk(),
+        run.target(node).name(),
+        true,
+        Approvals.withoutCode(aside.action(), aside.input()),
+        List.copyOf(aside.deferred().keySet()),
+        new TreeMap<>(),
+        facts.targetFields());
+  }
+
+  static StandingClaim.Verdict unanswered(CallFailure failure) {
+    return new StandingClaim.Verdict(
+        Optional.empty(), List.of(Text.of("standing.unanswered", failure.message())));
+  }
+
+  /** Present if the step was held under a standing approval, so that it now needs approvers. */
+  static Optional<Text> whyNotAfterHold(GateMemory gate, StepMemory step) {
+    return gate.standing(gate.revision)
+        .filter(_ -> step.holds.count() > 0)
+        .map(
+            proof ->
+                Text.of(
+                    "standing.outside",
+                    proof.request().body().id(),
+                    Text.of("standing.outside.attended")));
+  }
+}
