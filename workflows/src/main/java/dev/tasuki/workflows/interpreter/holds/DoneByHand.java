@@ -11,6 +11,7 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.AbsentFields;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.values.type.Values;
+import dev.tasuki.workflows.interpreter.changes.Try;
 import dev.tasuki.workflows.interpreter.context.AlteredInputs;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
@@ -86,6 +87,7 @@ final class DoneByHand {
         && !node.undo.isEmpty()
         && run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
       computeInputs(node, step);
+      bindToApproval(node, step);
     }
     if (!hold.unknown() && !rollbackFailed) {
       step.tries.repeat();
@@ -130,6 +132,15 @@ final class DoneByHand {
     } catch (RunbookException e) {
       run.note(Text.of("by-hand.no-inputs", node.path, e.text()));
     }
+  }
+
+  /** A later request may cover the undo only for other inputs. */
+  private void bindToApproval(Node node, StepMemory step) {
+    node.gatekeeper()
+        .filter(gate -> step.tries.approval().isEmpty() && !run.gate(gate).passages.isEmpty())
+        .ifPresent(
+            gate ->
+                step.tries.approve(new Try.Approval(gate.path, run.gate(gate).passages.lastKey())));
   }
 
   private void fill(Node node, StepMemory step, CommandRecord command) {
