@@ -2,7 +2,6 @@ package dev.tasuki.workflows.standing;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.standing.StandingRegistry;
 import dev.tasuki.runs.standing.StandingApproval;
 import dev.tasuki.runs.standing.StandingBoard;
@@ -11,7 +10,6 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
-import dev.tasuki.workflows.handler.InWorkflow;
 import dev.tasuki.workflows.run.RunOperations;
 import dev.tasuki.workflows.run.TaskQueues;
 import io.grpc.Context;
@@ -22,6 +20,7 @@ import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
 import io.temporal.client.UpdateOptions;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowOptions;
+import io.temporal.client.WorkflowUpdateException;
 import io.temporal.client.WorkflowUpdateStage;
 import io.temporal.failure.ApplicationFailure;
 import java.time.Instant;
@@ -140,17 +139,7 @@ public record TemporalStanding(WorkflowClient client, Optional<Instant> restored
             .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS, ForkJoinPool.commonPool())) {
       return bounded.call(call);
     } catch (Exception e) {
-      Optional<FailureDetails> refusal =
-          e.getCause() instanceof ApplicationFailure failure
-              ? InWorkflow.said(failure)
-              : Optional.empty();
-      throw refusal
-          .map(
-              it ->
-                  new RunbookException(
-                      RunbookError.byId(it.code()).orElse(RunbookError.INTERNAL_ERROR),
-                      it.messageText(),
-                      e))
+      throw refusalIn(e)
           .orElseGet(
               () ->
                   new RunbookException(
@@ -158,5 +147,13 @@ public record TemporalStanding(WorkflowClient client, Optional<Instant> restored
                       Text.of("standing.unreachable", CauseText.of(e)),
                       e));
     }
+  }
+
+  private static Optional<RunbookException> refusalIn(Exception failure) {
+    return failure instanceof WorkflowUpdateException
+            && failure.getCause() instanceof ApplicationFailure refused
+        ? RunbookError.byId(refused.getType())
+            .map(code -> new RunbookException(code, refused.getDetails().get(Text.class), failure))
+        : Optional.empty();
   }
 }
