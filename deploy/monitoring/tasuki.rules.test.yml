@@ -183,3 +183,26 @@ tests:
       - expr: count(ALERTS{instance=~"w."})
         eval_time: 13m
         exp_samples: []
+
+  - name: a schedule that fails or stays silent alerts once, and a healthy or slow one does not
+    interval: 1m
+    input_series:
+      - series: 'tasuki_schedule_failures{instance="s0", schedule="failing"}'
+        values: "1x20 0x5"
+      - series: 'tasuki_schedule_failures{instance="s1", schedule="failing"}'
+        values: "1x20 0x5"
+      - series: 'tasuki_schedule_failures{instance="s0", schedule="healthy"}'
+        values: "0x26"
+      - series: 'tasuki_schedule_overdue_seconds{instance="s0", schedule="silent"}'
+        values: "21660+60x20 0x5"
+      - series: 'tasuki_schedule_overdue_seconds{instance="s0", schedule="slow"}'
+        values: "3600+60x26"
+    promql_expr_test:
+      - expr: count by (schedule) (ALERTS{alertname="TasukiScheduleNotSucceeding", alertstate="firing"})
+        eval_time: 18m
+        exp_samples:
+          - { labels: '{schedule="failing"}', value: 1 }
+          - { labels: '{schedule="silent"}', value: 1 }
+      - expr: count(ALERTS{alertname="TasukiScheduleNotSucceeding"})
+        eval_time: 24m
+        exp_samples: []

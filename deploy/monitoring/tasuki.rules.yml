@@ -25,6 +25,18 @@ groups:
           summary_ja: "{{ $labels.runbook }} が保留中で、{{ $labels.group }} の指示を {{ $value | humanizeDuration }} 待っています"
           description_ja: "ステップが失敗したか、変更が行われたかどうかが分かりません。指示があるまで、それまでの変更はそのまま残ります。`tasuki runs --state held` で一覧し、`tasuki show RUN` で理由と進め方を確かめてください。"
           runbook_url: https://tasuki.example.com/runbooks/TasukiRunHeld
+      - alert: TasukiScheduleNotSucceeding
+        expr: |
+          max by (schedule, runbook, target) (tasuki_schedule_failures) > 0
+            or max by (schedule, runbook, target) (tasuki_schedule_overdue_seconds) > 6 * 3600
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "The schedule {{ $labels.schedule }} has not succeeded"
+          description: "A start failed, found a fault, is held or was skipped, or no run has succeeded within 6 hours of its time. `tasuki schedules` shows the last results. The alert ends when a later run succeeds, or when you pause the schedule."
+          summary_ja: "スケジュール {{ $labels.schedule }} が成功していません"
+          description_ja: "実行の失敗、異常の検出、保留、見送りのいずれかが起きたか、予定の時刻から 6 時間たっても成功していません。`tasuki schedules` で直近の結果を確認してください。その後の実行が成功するか、スケジュールを一時停止すると、このアラートは解消します。"
+          runbook_url: https://tasuki.example.com/runbooks/TasukiScheduleNotSucceeding
       - alert: TasukiPeopleNotTold
         expr: max by (runbook, group) (tasuki_untold_runs_oldest_seconds) > 2 * 60
         for: 1m

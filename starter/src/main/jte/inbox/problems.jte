@@ -35,6 +35,20 @@
     @endfor
     @if(found.cut())<p class="row late">${words.text("web.failures.cut")}</p>@endif
   @endfor
+  @for(var schedule : problems.schedules().value().orElse(List.of()))
+    <a class="row" href="${schedule.problem().flatMap(it -> it.run()).map(PagePaths::run).orElse("/console/status#schedules")}">
+      <span class="tile bad">@template.parts.icon(name = "clock")</span>
+      <div class="grow">
+        <strong>${words.text("schedules.inbox", schedule.subject())}</strong>
+        <p>${words.said(schedule.note().isEmpty() ? schedule.problemInWords() : schedule.noteText())}</p>
+        <p class="muted">${words.said(schedule.failuresInWords())}</p>
+        <p class="muted facts">
+          <span class="badge bad">${schedule.problem().map(it -> words.said(it.inWords())).orElse(words.text("web.status.schedule.refused"))}</span>
+          @if(schedule.next().isPresent())<span>${words.text("web.status.schedule.next", schedule.time(schedule.next().get()))}</span>@endif
+        </p>
+      </div>
+    </a>
+  @endfor
   @if(problems.calm())
     <p class="row">@template.parts.icon(name = "check", tone = "good")${words.text("web.failures.none")}</p>
   @elseif(problems.failures().current().filter(it -> it.failures().isEmpty()).isPresent())

@@ -1,4 +1,5 @@
 @import dev.tasuki.starter.console.PagePaths
+@import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.status.StatusPage
 @import java.util.Locale
@@ -19,20 +20,22 @@
     @endfor
   @endfor
 </section>
-<section class="card">
+<section class="card" id="schedules">
   <h2>${words.text("web.status.schedules")}</h2>
   @template.parts.unknown(words = words, reading = page.schedules())
   @for(var all : page.schedules().value().stream().toList())
     @for(var schedule : all)
       <div class="row wraps">
         <div class="grow">
-          @if(schedule.runbook().isEmpty())<strong>${words.text("web.status.readiness")}</strong>@else<a class="title" href="${PagePaths.runbook(schedule.runbook())}">${schedule.runbook()} · ${schedule.target()}</a>@endif
+          @if(schedule.runbook().isEmpty())<strong>${words.text("web.status.readiness")}</strong>@else<a class="title" href="${PagePaths.runbook(schedule.runbook())}">${schedule.subject()}</a>@endif
           <p class="muted facts">
+            @if(schedule.needsAttention())@template.parts.badge(tone = Tone.BAD, label = words.text("schedules.attention"))@endif
             <span>${words.text("web.status.schedule." + schedule.state().name().toLowerCase(Locale.ROOT))}</span>
             <span>${schedule.cron()} (${schedule.zone()})</span>
-            @if(schedule.next().isPresent())<span>${words.text("web.status.schedule.next", words.time(schedule.next().get()))}</span>@endif
+            @if(schedule.next().isPresent())<span>${words.text("web.status.schedule.next", schedule.time(schedule.next().get()))}</span>@endif
           </p>
           @if(!schedule.note().isEmpty())<p class="muted">${words.said(schedule.noteText())}</p>@endif
+          @template.status.results(words = words, schedule = schedule)
         </div>
         @template.parts.actions(visit = visit, forms = forms.turn(schedule))
       </div>

@@ -3,6 +3,8 @@ title: Add a group
 category: node
 owner: "@sre-oncall"
 target: account
+triggers:
+  - { source: schedule, target: prod, cron: "TEN_MINUTES_AGO", zone: Universal, start: execute }
 steps:
   - id: limits
     action: aws.call

@@ -14,7 +14,11 @@ triggers:
   - { source: schedule, target: prod-a, cron: "TEN_MINUTES_AGO", zone: GMT, catch-up: 5m, with: { word: late } }
   - { source: schedule, target: prod-a, cron: "TEN_MINUTES_AGO", zone: Etc/GMT, paused: true, with: { word: paused } }
   - { source: schedule, target: prod-a, cron: "TEN_MINUTES_AGO", zone: Zulu, start: execute }
+  - { source: schedule, target: prod-a, cron: "TEN_MINUTES_AGO", zone: UCT, with: { word: faulty } }
+  - { source: schedule, target: prod-a, cron: "TEN_MINUTES_AGO", zone: Etc/UCT, with: { word: full } }
 steps:
   - { id: heard, set: { word: params.word } }
   - { assert: "vars.word != 'faulty'", message: The word is faulty. }
+  - when: vars.word == "full"
+    finish: { outcome: done, finding: { object: disk, cause: The disk is 97 % full. } }
   - finish: { outcome: done, message: "${params.word} ${params.beside}" }

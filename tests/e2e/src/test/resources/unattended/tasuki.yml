@@ -1,3 +1,4 @@
+console: { enabled: true }
 api:
   issuers:
     company: { url: "%s", audience: tasuki, by-mail: true }

@@ -13,6 +13,9 @@ import dev.tasuki.starter.readiness.NightlyReadiness;
 import dev.tasuki.starter.readiness.ReadinessChecks;
 import dev.tasuki.starter.schedule.DueRuns;
 import dev.tasuki.starter.schedule.ScheduleKeeper;
+import dev.tasuki.starter.schedule.ScheduleLogWorkflow;
+import dev.tasuki.starter.schedule.ScheduleNotices;
+import dev.tasuki.starter.schedule.ScheduleWatch;
 import dev.tasuki.starter.schedule.ScheduleWorkflow;
 import dev.tasuki.workflows.history.HistoryProtection;
 import dev.tasuki.workflows.run.TaskQueues;
@@ -51,6 +54,7 @@ final class StarterWorker {
           1, Thread.ofPlatform().name("tasuki-schedules").daemon().factory());
   private final BooleanSupplier hasWork;
   private final ScheduleKeeper keeper;
+  private final ScheduleWatch watch;
   private final TemporalIncidents incidents;
   private final Supplier<WorkerFactory> factory;
   private volatile Optional<WorkerFactory> workers = Optional.empty();
@@ -60,6 +64,8 @@ final class StarterWorker {
       WorkflowClient client,
       HistoryProtection protection,
       ScheduleKeeper keeper,
+      ScheduleWatch watch,
+      Provider<ScheduleNotices> notices,
       Provider<DueRuns> due,
       Provider<ReadinessChecks> checks,
       Provider<Callbacks> callbacks,
@@ -73,12 +79,14 @@ final class StarterWorker {
                     .anyMatch(one -> one.callback().isPresent())
                 || !configuration.incidents().drillTargets().isEmpty();
     this.keeper = keeper;
+    this.watch = watch;
     this.factory =
         () ->
             factory(
                 client,
                 protection,
                 due.get(),
+                notices.get(),
                 checks.get(),
                 callbacks.get(),
                 drills.get(),
@@ -104,6 +112,7 @@ final class StarterWorker {
                 .build());
     worker.registerWorkflowImplementationTypes(
         ScheduleWorkflow.Waking.class,
+        ScheduleLogWorkflow.Recording.class,
         NightlyReadiness.class,
         CallbackWorkflow.Following.class,
         DrillsOfTarget.class,
@@ -123,6 +132,7 @@ final class StarterWorker {
         poll();
       }
       keeper.keep(this::poll);
+      watch.look();
     } catch (RunbookException | StatusRuntimeException e) {
       LOG.warn("schedules and call-backs wait for Temporal: {}", e.getMessage());
     } catch (RuntimeException e) {

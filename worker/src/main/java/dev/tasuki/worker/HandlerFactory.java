@@ -21,6 +21,7 @@ import dev.tasuki.activities.kubernetes.node.Uploads;
 import dev.tasuki.activities.kubernetes.read.ListChoices;
 import dev.tasuki.activities.notice.ChatNotices;
 import dev.tasuki.activities.notice.DeliverNotice;
+import dev.tasuki.activities.notice.OwnerNotices;
 import dev.tasuki.activities.notice.ReadPageAnswers;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activities.outbound.Systems;
@@ -37,7 +38,6 @@ import dev.tasuki.activities.slack.IncidentPosts;
 import dev.tasuki.activities.slack.IncidentRouting;
 import dev.tasuki.activities.slack.SlackApi;
 import dev.tasuki.activities.slack.SlackFailures;
-import dev.tasuki.activities.slack.TellNotice;
 import dev.tasuki.activities.slack.TellOfBreaker;
 import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activities.systems.monitoring.PolledAlertmanagers;
@@ -279,12 +279,14 @@ final class HandlerFactory {
                   new Announcer(api, announcing(configuration, slack.get()), around, routing)));
       engine.add(
           counts.counted(new TellOfBreaker(api, slack.get().channel(), configuration.language())));
-      engine.add(
-          counts.counted(new TellNotice(api, slack.get().channel(), configuration.language())));
     }
     ChannelOffers offers = new ChannelOffers(configuration);
     ChatWebhooks webhooks = new ChatWebhooks(systems);
     engine.addAll(standing.activities(slackApi, webhooks));
+    OwnerNotices owners = new OwnerNotices(configuration, webhooks, InstantSource.system());
+    engine.add(
+        owners.toWebhookOr(
+            slackApi.map(api -> counts.counted(owners.toSlack(api, slack.orElseThrow())))));
     if (configuration.systems().hasWebhooks()) {
       RunNotices notices =
           new RunNotices(

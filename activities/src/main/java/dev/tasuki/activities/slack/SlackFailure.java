@@ -5,7 +5,7 @@ import dev.tasuki.problem.RunbookError;
 import java.util.Set;
 
 /** A call to Slack that failed, with what is known of its effect. */
-final class SlackFailure extends RuntimeException {
+public final class SlackFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final Set<String> CHANNEL_UNUSABLE =
       Set.of(
@@ -36,7 +36,7 @@ final class SlackFailure extends RuntimeException {
   }
 
   /** Whether the channel takes no messages of the app, as an archived one does. */
-  boolean channelUnusable() {
+  public boolean channelUnusable() {
     return CHANNEL_UNUSABLE.contains(word);
   }
 
@@ -46,7 +46,7 @@ final class SlackFailure extends RuntimeException {
   }
 
   /** Slack's word for a refusal; empty for another failure. */
-  String word() {
+  public String word() {
     return word;
   }
 }

@@ -58,14 +58,17 @@ public final class TellNotice implements EngineActivity<NoticeRequest, NoticeTol
 
   @Override
   public NoticeTold run(NoticeRequest request) {
+    return postOnce(request, message(request.notice()));
+  }
+
+  /** Posts the message, unless the channel has one for this request. */
+  public NoticeTold postOnce(NoticeRequest request, SlackMessage message) {
     SlackApi.Place place = new SlackApi.Place(channel, Optional.empty(), false);
     MessageMetadata mark =
         new MessageMetadata(request.workflowId(), request.notice().runbook(), request.firstRunId());
     Optional<Message> there = slack.find(place, mark::isOn, request.at().minus(SKEW));
     return new NoticeTold(
-        there
-            .map(Message::getTs)
-            .orElseGet(() -> slack.post(place, message(request.notice()), mark)));
+        there.map(Message::getTs).orElseGet(() -> slack.post(place, message, mark)));
   }
 
   private SlackMessage message(Notice notice) {

@@ -2,6 +2,7 @@ package dev.tasuki.activities.webhook;
 
 import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.protocol.activity.Announcement;
+import dev.tasuki.protocol.start.StartRules;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.FixOffer;
@@ -68,14 +69,24 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
         case Wait.Resume _ -> {}
       }
     }
-    boolean matters =
-        view.start().mode() == Mode.EXECUTE
-            && (!view.state().good()
-                || view.changes().stream().anyMatch(it -> Bookkeeping.changesSystem(it.action())));
-    if (view.state().ended() && (known || matters || hasFinding(view))) {
+    if (view.state().ended() && (known || endMatters(view))) {
       due.add(notice(announcement, "end", "notices.webhook.ended", end(view)));
     }
     return due;
+  }
+
+  private boolean endMatters(RunView view) {
+    boolean executes = view.start().mode() == Mode.EXECUTE;
+    if (executes
+        && view.changes().stream().anyMatch(it -> Bookkeeping.changesSystem(it.action()))) {
+      return true;
+    }
+    // A schedule reports its failures and findings itself, without the repeats.
+    if (view.start().requester().name().equals(StartRules.scheduler(view.runbook()).name())
+        && view.start().origin().isEmpty()) {
+      return false;
+    }
+    return (executes && !view.state().good()) || hasFinding(view);
   }
 
   /** A diagnosis that was not started by an alert is announced only if it names a cause. */

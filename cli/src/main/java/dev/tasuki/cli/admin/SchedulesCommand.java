@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "schedules",
-    description = "Lists schedules and their next start times.",
+    description = "Lists schedules with their last results and next start times.",
     subcommands = {
       SchedulesCommand.Plan.class,
       SchedulesCommand.Pause.class,
@@ -39,11 +39,21 @@ public final class SchedulesCommand extends ServerCommand {
         TerminalText.line(one.id()),
         TerminalText.line(one.start()),
         TerminalText.line(one.cron() + " " + one.zone()),
-        one.next().map(this::time).orElse("-"),
+        one.next().map(one::time).orElse("-"),
         Long.toString(one.skipped() + one.missed()),
         text(
-            "cli.schedules." + one.state().name().toLowerCase(Locale.ROOT),
+            one.state() == ScheduleSummary.State.ACTIVE && one.needsAttention()
+                ? "schedules.attention"
+                : "cli.schedules." + one.state().name().toLowerCase(Locale.ROOT),
             TerminalText.line(one.noteText().in(terminal().language()))));
+    List<String> notes =
+        Stream.of(one.problemInWords(), one.failuresInWords(), one.resultsInWords())
+            .filter(it -> !it.isEmpty())
+            .map(it -> TerminalText.line(it.in(terminal().language())))
+            .toList();
+    if (!notes.isEmpty()) {
+      listing.note(String.join("\n  ", notes));
+    }
   }
 
   @Command(

@@ -80,7 +80,11 @@ final class RecordingStatus implements StatusService {
             Optional.of(AT),
             0,
             0,
-            Text.EMPTY));
+            Text.EMPTY,
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            0));
   }
 
   @Override

@@ -1,6 +1,8 @@
 package dev.tasuki.starter.console;
 
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.protocol.api.ScheduleResult;
+import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.loop.ItemState;
@@ -52,6 +54,13 @@ public enum Tone {
       case FAILED -> BAD;
       case UNKNOWN -> IDLE;
     };
+  }
+
+  public static Tone of(ScheduleResult result) {
+    if (result.open()) {
+      return ofRun(result.state(), Mode.EXECUTE.word());
+    }
+    return result.succeeded() ? GOOD : BAD;
   }
 
   public static Tone of(StepState state) {

@@ -49,7 +49,7 @@ public final class Memories {
   /**
    * Creates a client for the shared state.
    *
-   * @param announce whether to notify users in chat
+   * @param announce whether there is a Slack for the notices that name no chat
    * @param nanos a monotonic clock
    */
   public Memories(
@@ -101,7 +101,7 @@ public final class Memories {
    * @param kind the deduplication key
    */
   public void tell(Notice notice, List<String> kind) {
-    if (announce) {
+    if (announce || notice.forOwner().isPresent()) {
       remember(MemoryWorkflow.idOf(Json.digest(kind)), new Remembered(TOLD, Optional.of(notice)));
     }
   }

@@ -2,16 +2,21 @@ package dev.tasuki.starter.schedule;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.ScheduleResult;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.background.StarterTasks;
 import dev.tasuki.starter.readiness.NightlyChecks;
 import dev.tasuki.starter.run.RunPresence;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.values.message.Text;
+import io.temporal.activity.Activity;
+import io.temporal.api.workflowservice.v1.DescribeScheduleResponse;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts the run that is due. Whoever writes to the namespace can call this at any time with any
@@ -20,8 +25,11 @@ import java.util.Optional;
  */
 @Singleton
 public final class DueRuns implements ScheduleWorkflow.Steps {
+  private static final Logger LOG = LoggerFactory.getLogger(DueRuns.class);
+
   private final WantedSchedules wanted;
   private final TemporalSchedules temporal;
+  private final ScheduleLogs logs;
   private final Runs runs;
   private final NightlyChecks nights;
   private final Audit audit;
@@ -30,12 +38,14 @@ public final class DueRuns implements ScheduleWorkflow.Steps {
   DueRuns(
       WantedSchedules wanted,
       TemporalSchedules temporal,
+      ScheduleLogs logs,
       Runs runs,
       NightlyChecks nights,
       Audit audit,
       Clock clock) {
     this.wanted = wanted;
     this.temporal = temporal;
+    this.logs = logs;
     this.runs = runs;
     this.nights = nights;
     this.audit = audit;
@@ -48,21 +58,22 @@ public final class DueRuns implements ScheduleWorkflow.Steps {
     if (schedule == null) {
       return refused(id, Schedules.unknown(id));
     }
-    if (schedule.refusal().isPresent()) {
-      return refused(id, schedule.refusal().get());
-    }
     Instant now = clock.instant();
     if (now.isBefore(StarterTasks.askedAt())) {
       // Temporal's clock is ahead of ours.
       throw StarterTasks.notYet();
     }
     Optional<Instant> due = schedule.times().due(now, schedule.when().window());
-    if (due.isEmpty()
-        || schedule.when().paused()
-        || temporal
-            .describe(id)
-            .filter(there -> there.getSchedule().getState().getPaused())
-            .isPresent()) {
+    DescribeScheduleResponse there = temporal.describeOrEmpty(id);
+    report(schedule, () -> logs.observe(schedule, there));
+    if (schedule.refusal().isPresent()) {
+      due.ifPresent(at -> notStarted(schedule, at, schedule.refusal().get()));
+      return refused(id, schedule.refusal().get());
+    }
+    if (due.isEmpty() && !schedule.isPaused(there)) {
+      waking().due(schedule.times(), now).ifPresent(at -> missed(schedule, at));
+    }
+    if (due.isEmpty() || schedule.isPaused(there)) {
       return refused(
           id, new RunbookException(RunbookError.NOT_ALLOWED, Text.of("schedule.not-due")));
     }
@@ -70,15 +81,57 @@ public final class DueRuns implements ScheduleWorkflow.Steps {
       nights.begin(due.get());
       return "";
     }
-    return runs.start(schedule.run().orElseThrow().apply(due.get())).id();
+    try {
+      return runs.start(schedule.run().orElseThrow().apply(due.get())).id();
+    } catch (RunbookException e) {
+      // It is tried again until its catch-up has passed, and then counts as missed.
+      if (!e.error().category().passing()) {
+        notStarted(schedule, due.get(), e);
+      }
+      throw e;
+    }
   }
 
   @Override
   public String awaitEnd(String run) {
-    if (runs.presence(run) == RunPresence.OPEN) {
+    boolean open = runs.presence(run) == RunPresence.OPEN;
+    WantedSchedule schedule = wanted.all().get(waking().schedule());
+    if (schedule != null) {
+      report(schedule, () -> logs.follow(schedule, run));
+    }
+    if (open) {
       throw StarterTasks.notYet();
     }
     return run;
+  }
+
+  private static WakingId waking() {
+    return WakingId.of(String.valueOf(Activity.getExecutionContext().getInfo().getWorkflowId()));
+  }
+
+  private void notStarted(WantedSchedule schedule, Instant due, RunbookException why) {
+    report(schedule, () -> logs.withoutRun(schedule, due, ScheduleResult.NOT_STARTED, why.text()));
+  }
+
+  private void missed(WantedSchedule schedule, Instant due) {
+    report(
+        schedule,
+        () -> logs.withoutRun(schedule, due, ScheduleResult.MISSED, Text.of("scheduled.missed")));
+  }
+
+  /** A report waits for Temporal, as a start does. No other failure of it may stop the schedule. */
+  private static void report(WantedSchedule schedule, Runnable report) {
+    if (!schedule.hasLog()) {
+      return;
+    }
+    try {
+      report.run();
+    } catch (RunbookException e) {
+      if (e.error() == RunbookError.TEMPORAL_UNREACHABLE) {
+        throw e;
+      }
+      LOG.warn("a result of {} is not recorded: {}", schedule.id(), e.getMessage());
+    }
   }
 
   private String refused(String id, RunbookException why) {

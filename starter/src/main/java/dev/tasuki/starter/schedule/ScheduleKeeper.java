@@ -3,10 +3,8 @@ package dev.tasuki.starter.schedule;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
-import dev.tasuki.protocol.notice.Notice;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
-import dev.tasuki.starter.run.Memories;
 import dev.tasuki.starter.schedule.TemporalSchedules.Adjustment;
 import dev.tasuki.starter.schedule.TemporalSchedules.Operation;
 import dev.tasuki.starter.text.Bounded;
@@ -17,7 +15,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +30,6 @@ public final class ScheduleKeeper {
   private final Runbooks runbooks;
   private final WantedSchedules wanted;
   private final TemporalSchedules temporal;
-  private final Memories memories;
   private final Journal journal;
   private final Clock clock;
   private List<StartableRunbook> settledFor = List.of();
@@ -43,13 +39,11 @@ public final class ScheduleKeeper {
       Runbooks runbooks,
       WantedSchedules wanted,
       TemporalSchedules temporal,
-      Memories memories,
       Journal journal,
       Clock clock) {
     this.runbooks = runbooks;
     this.wanted = wanted;
     this.temporal = temporal;
-    this.memories = memories;
     this.journal = journal;
     this.clock = clock;
   }
@@ -77,7 +71,12 @@ public final class ScheduleKeeper {
             .filter(one -> one.operation() != Operation.KEEP)
             .toList();
     needed.forEach(this::apply);
-    all.values().forEach(one -> one.refusal().ifPresent(why -> tell(one, why)));
+    all.values()
+        .forEach(
+            one ->
+                one.refusal()
+                    .ifPresent(
+                        why -> LOG.warn("{} starts nothing: {}", one.id(), why.getMessage())));
     settledFor = inForce;
     settledUntil = needed.isEmpty() ? now.plus(RECHECK) : Instant.MIN;
   }
@@ -105,19 +104,5 @@ public final class ScheduleKeeper {
           what,
           e.getMessage());
     }
-  }
-
-  private void tell(WantedSchedule schedule, RunbookException refusal) {
-    String why = String.valueOf(refusal.getMessage());
-    LOG.warn("{} starts nothing: {}", schedule.id(), why);
-    memories.tell(
-        new Notice(
-            Notice.Kind.SCHEDULE,
-            "",
-            schedule.runbook(),
-            Optional.of(refusal.error()),
-            refusal.text(),
-            "tasuki schedules"),
-        List.of(schedule.id(), why));
   }
 }

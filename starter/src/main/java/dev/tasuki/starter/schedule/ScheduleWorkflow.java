@@ -38,12 +38,7 @@ public interface ScheduleWorkflow {
 
     @Override
     public String run() {
-      // Temporal appends the time to the id.
-      String run =
-          steps.startDue(
-              Workflow.getInfo()
-                  .getWorkflowId()
-                  .replaceFirst("-\\d{4}-\\d\\d-\\d\\dT[\\d:]+Z$", ""));
+      String run = steps.startDue(WakingId.of(Workflow.getInfo().getWorkflowId()).schedule());
       return run.isEmpty() ? run : steps.awaitEnd(run);
     }
   }

@@ -26,12 +26,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Shows schedules to users, who pause and resume them. */
 @Singleton
 public final class Schedules {
   private final WantedSchedules wanted;
   private final TemporalSchedules temporal;
+  private final ScheduleLogs logs;
   private final TargetLookup targets;
   private final Allowances allowances;
   private final Journal journal;
@@ -41,6 +43,7 @@ public final class Schedules {
   Schedules(
       WantedSchedules wanted,
       TemporalSchedules temporal,
+      ScheduleLogs logs,
       TasukiConfiguration configuration,
       Allowances allowances,
       Journal journal,
@@ -48,6 +51,7 @@ public final class Schedules {
       Clock clock) {
     this.wanted = wanted;
     this.temporal = temporal;
+    this.logs = logs;
     this.targets = new TargetLookup(configuration);
     this.allowances = allowances;
     this.journal = journal;
@@ -57,10 +61,21 @@ public final class Schedules {
 
   /** Those whose runs the person may view. */
   public List<ScheduleSummary> list(Person person) {
-    return wanted.all().values().stream()
-        .filter(one -> allowances.mayView(person, one.runbook(), target(one)))
+    return visibleTo(person).map(this::summary).toList();
+  }
+
+  /** Those of them that belong in the inbox. A healthy one costs no query of its schedule. */
+  public List<ScheduleSummary> needingAttention(Person person) {
+    return visibleTo(person)
+        .filter(one -> one.refusal().isPresent() || logs.of(one).problems().latest().isPresent())
         .map(this::summary)
+        .filter(ScheduleSummary::needsAttention)
         .toList();
+  }
+
+  private Stream<WantedSchedule> visibleTo(Person person) {
+    return wanted.all().values().stream()
+        .filter(one -> allowances.mayView(person, one.runbook(), target(one)));
   }
 
   private Target target(WantedSchedule schedule) {
@@ -69,8 +84,8 @@ public final class Schedules {
 
   private ScheduleSummary summary(WantedSchedule one) {
     Instant now = clock.instant();
-    DescribeScheduleResponse there =
-        temporal.describe(one.id()).orElseGet(DescribeScheduleResponse::getDefaultInstance);
+    DescribeScheduleResponse there = temporal.describeOrEmpty(one.id());
+    ScheduleLog log = logs.of(one);
     State state = state(one, there.getSchedule(), now);
     String paused = state == State.PAUSED ? there.getSchedule().getState().getNotes() : "";
     Text pause =
@@ -79,7 +94,7 @@ public final class Schedules {
             : Text.literal(paused);
     Text note = Bounded.line(one.refusal().map(RunbookException::text).orElse(pause), 500);
     return new ScheduleSummary(
-        one.id().substring(WantedSchedule.PREFIX.length()),
+        one.name(),
         one.runbook(),
         one.target(),
         one.start(),
@@ -90,7 +105,11 @@ public final class Schedules {
         one.times().next(now).filter(_ -> state == State.ACTIVE),
         there.getInfo().getOverlapSkipped(),
         there.getInfo().getMissedCatchupWindow(),
-        note);
+        note,
+        log.results(),
+        log.lastSuccess(),
+        log.problems().latest(),
+        log.problems().starts());
   }
 
   private static State state(WantedSchedule one, Schedule is, Instant now) {

@@ -146,6 +146,10 @@ final class TemporalSchedules {
                     .build()));
   }
 
+  DescribeScheduleResponse describeOrEmpty(String id) {
+    return describe(id).orElseGet(DescribeScheduleResponse::getDefaultInstance);
+  }
+
   /** False where Temporal has no such schedule. */
   boolean pause(String id, boolean paused, String note) {
     SchedulePatch.Builder patch =

@@ -1,10 +1,13 @@
 package dev.tasuki.starter.schedule;
 
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.protocol.start.StartRules;
 import dev.tasuki.runbook.definition.Schedule;
 import dev.tasuki.runbook.trigger.ScheduleTimes;
 import dev.tasuki.runs.signed.WorkflowIds;
 import dev.tasuki.starter.run.RunStart;
+import io.temporal.api.workflowservice.v1.DescribeScheduleResponse;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
@@ -31,6 +34,27 @@ record WantedSchedule(
 
   /** Temporal keeps a schedule as a workflow with a longer id. */
   static final int LONGEST_ID = WorkflowIds.LONGEST - "temporal-sys-scheduler:".length();
+
+  /** The id that users see. */
+  String name() {
+    return id.substring(PREFIX.length());
+  }
+
+  /** The nightly readiness has a report of its own instead. */
+  boolean hasLog() {
+    return !id.equals(READINESS);
+  }
+
+  boolean isPaused(DescribeScheduleResponse there) {
+    return when.paused() || there.getSchedule().getState().getPaused();
+  }
+
+  /** The id of a run comes from Temporal, and must not show another run to these readers. */
+  boolean hasStarted(RunSummary other) {
+    return other.runbook().equals(runbook)
+        && other.target().equals(target)
+        && other.requester().equals(StartRules.scheduler(runbook).name());
+  }
 
   ScheduleTimes times() {
     return ScheduleTimes.of(when);

@@ -1,6 +1,7 @@
 /**
  * Runs that the clock starts. {@link dev.tasuki.starter.schedule.ScheduleKeeper} makes the
- * schedules in Temporal, and {@link dev.tasuki.starter.schedule.DueRuns} starts their runs.
+ * schedules in Temporal, and {@link dev.tasuki.starter.schedule.DueRuns} starts their runs. {@link
+ * dev.tasuki.starter.schedule.ScheduleLog} keeps the results, and decides what the owner is told.
  */
 @NullMarked
 package dev.tasuki.starter.schedule;

@@ -1506,6 +1506,10 @@ components:
         skipped: { type: integer }
         missed: { type: integer }
         noteText: { $ref: "#/components/schemas/Text" }
+        results: { type: array, items: { $ref: "#/components/schemas/ScheduleResult" } }
+        lastSuccess: { type: string, format: date-time }
+        problem: { $ref: "#/components/schemas/ScheduleResult" }
+        failures: { type: integer, format: int64 }
     ScheduleRequest:
       type: object
       additionalProperties: false
@@ -1897,3 +1901,13 @@ components:
         name: { type: string }
         count: { type: integer }
         run: { type: string }
+    ScheduleResult:
+      type: object
+      description: "The state is that of the run, or check-failed, incomplete, unverified, fault-found, lost, skipped, missed or not-started. The last three have no run, and count the starts in a row."
+      properties:
+        at: { type: string, format: date-time }
+        state: { type: string }
+        run: { type: string }
+        count: { type: integer, format: int64 }
+        message: { type: string }
+        messageText: { $ref: "#/components/schemas/Text" }

@@ -32,6 +32,7 @@ import dev.tasuki.protocol.api.RunStateChange;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.api.RunbookSummary;
 import dev.tasuki.protocol.api.ScheduleRequest;
+import dev.tasuki.protocol.api.ScheduleResult;
 import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
@@ -115,6 +116,7 @@ final class SchemaNames {
           entry(IncidentView.Signature.class, "IncidentSignature"),
           entry(IncidentEntry.class, "IncidentEntry"),
           entry(ScheduleSummary.class, "ScheduleSummary"),
+          entry(ScheduleResult.class, "ScheduleResult"),
           entry(ScheduleRequest.class, "ScheduleRequest"),
           entry(ReadinessReport.class, "ReadinessReport"),
           entry(ReadinessReport.Obstacle.class, "Obstacle"),

@@ -4,9 +4,13 @@ import static dev.tasuki.e2e.UnattendedSandbox.DEPLOYER;
 import static dev.tasuki.e2e.UnattendedSandbox.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.configuration.console.ConsoleLinks;
+import dev.tasuki.e2e.console.Visitor;
 import dev.tasuki.protocol.api.ReadinessReport;
 import dev.tasuki.protocol.api.RunStateChange;
 import dev.tasuki.protocol.api.ScheduleRequest;
+import dev.tasuki.protocol.api.ScheduleResult;
+import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.protocol.api.ScheduleSummary.State;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.record.Mode;
@@ -20,6 +24,7 @@ import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.json.Json;
+import io.temporal.client.WorkflowClient;
 import io.temporal.client.schedules.Schedule;
 import io.temporal.client.schedules.ScheduleActionStartWorkflow;
 import io.temporal.client.schedules.ScheduleClient;
@@ -34,6 +39,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -124,10 +130,7 @@ final class UnattendedIT {
     assertThat(here.wake(here.in("GMT").id())).as("beyond its catch-up").isEmpty();
     assertThat(here.wake("node-replace:prod-a:abcdef")).as("made up").isEmpty();
     assertThat(here.wake(here.in("Zulu").id())).as("no rule lets it execute").isEmpty();
-    assertThat(await(() -> here.said("starts nothing"), all -> !all.isEmpty()))
-        .singleElement()
-        .asString()
-        .contains("policy.may");
+    assertThat(here.toldOnce("Zulu", "not started")).contains("policy.may");
     assertThat(
             new StarterApi("http://127.0.0.1:" + sandbox.ports().starterManagement())
                 .get("/health/ready", taro)
@@ -255,6 +258,7 @@ final class UnattendedIT {
   @Order(6)
   void theClockStartsARunThatAsksPeopleAndNoSecondOneBesideIt() {
     assertThat(here.view(scheduledRun()).start().mode()).isEqualTo(Mode.EXECUTE);
+    handle(here.in("Asia/Tokyo").id()).trigger();
     handle(here.in("Asia/Tokyo").id()).trigger();
     var _ = await(() -> here.in("Asia/Tokyo"), one -> one.skipped() > 0);
     assertThat(here.runsOf("schedule:aside")).hasSize(1);
@@ -418,5 +422,118 @@ final class UnattendedIT {
 
     assertThat(last.state()).isEqualTo("refused");
     assertThat(last.caveat()).contains("check-failed");
+  }
+
+  @Test
+  @Order(12)
+  void aFaultReachesTheOwnerOnceAndAHealthyOrPausedScheduleSaysNothing() {
+    String run = here.wake(here.in("UCT").id());
+    assertThat(here.wake(here.in("UCT").id())).isEqualTo(run);
+    var _ = here.wake(here.in("Etc/UCT").id());
+
+    assertThat(here.toldOnce("UCT", "check failed"))
+        .contains("The word is faulty.", "<@" + taro.slackUser() + ">", ConsoleLinks.runPath(run));
+    assertThat(here.toldOnce("Etc/UCT", "fault found")).contains("97 % full");
+    assertThat(here.googleChat).filteredOn(it -> it.contains("97 % full")).hasSize(1);
+    var _ = await(() -> here.in("UCT"), it -> it.failures() == 1);
+    assertThat(here.in("Etc/UTC").results())
+        .extracting(ScheduleResult::state)
+        .containsExactly("done");
+    assertThat(here.said("").toString())
+        .doesNotContain(here.in("Etc/UTC").id(), here.in("Etc/GMT").id());
+  }
+
+  @Test
+  @Order(13)
+  void aStartThatComesTooLateIsMissedAndOneForAnotherTimeIsNot() {
+    ScheduleSummary late = here.in("GMT");
+    assertThat(late.results()).isEmpty();
+
+    assertThat(here.wake(late.id(), late.next().orElseThrow().minus(Duration.ofDays(1)))).isEmpty();
+
+    assertThat(here.toldOnce("GMT", "missed")).contains("catch-up");
+  }
+
+  @Test
+  @Order(14)
+  void aHeldRunIsAnnouncedAndSoIsItsRecoveryEvenIfTheLogWasTerminated() {
+    String id = here.in("Universal").id();
+    handle(id).trigger();
+    assertThat(here.toldOnce("Universal", "attention: held")).contains("All 200 groups");
+    String run =
+        await(() -> here.in("Universal").problem(), Optional::isPresent)
+            .orElseThrow()
+            .run()
+            .orElseThrow();
+
+    terminate("tasuki-results:" + id);
+    sandbox
+        .aws()
+        .play(
+"""
+answers:
+  - operation: autoscaling:DescribeAccountLimits
+    answer: { MaxNumberOfAutoScalingGroups: 300, NumberOfAutoScalingGroups: 200 }
+""");
+    var _ = new Cli(sandbox, "hanako").say("retry", run, "--reason", "The quota is raised.");
+
+    assertThat(here.toldOnce("Universal", "has recovered"))
+        .contains("after one start")
+        .doesNotContain("<@");
+    assertThat(await(() -> here.in("Universal"), it -> !it.needsAttention()).lastSuccess())
+        .isPresent();
+  }
+
+  private void terminate(String id) {
+    WorkflowClient.newInstance(here.temporal).newUntypedWorkflowStub(id).terminate("by hand");
+  }
+
+  @Test
+  @Order(15)
+  void skipsAreCountedAcrossRestartsAndATerminatedRunIsAnnounced() {
+    String run = scheduledRun();
+    var _ = await(() -> here.in("Asia/Tokyo"), it -> it.failures() > 1);
+    assertThat(here.toldOnce("Asia/Tokyo", "skipped")).contains(ConsoleLinks.runPath(run));
+
+    terminate(run);
+
+    assertThat(here.toldOnce("Asia/Tokyo", "terminated")).contains("by hand");
+  }
+
+  @Test
+  @Order(16)
+  void aProposedFixCountsAsAFault() {
+    String run = here.wake(here.in("Greenwich").id());
+
+    assertThat(here.toldOnce("Greenwich", "fault found")).contains(ConsoleLinks.runPath(run));
+  }
+
+  @Test
+  @Order(17)
+  void theInboxTheListsAndTheMetricsShowWhatNeedsAttention() {
+    Visitor hanako = Visitor.signedIn(sandbox.starterUrl(), sandbox.person("hanako"));
+    Visitor outsider = Visitor.signedIn(sandbox.starterUrl(), jiro);
+    assertThat(await(() -> hanako.get("/console").text(), it -> it.contains("97 % full")))
+        .contains("schedule of aside")
+        .doesNotContain("schedule of grow");
+    assertThat(await(() -> outsider.get("/console").text(), it -> it.contains("97 % full")))
+        .doesNotContain("aside");
+    assertThat(
+            List.of(
+                hanako.get("/console/status").text(), new Cli(sandbox, "hanako").say("schedules")))
+        .allSatisfy(
+            it ->
+                assertThat(it)
+                    .contains("needs attention", "check failed")
+                    .contains("01:30 America/New_York"));
+
+    StarterApi management =
+        new StarterApi("http://127.0.0.1:" + sandbox.ports().starterManagement());
+    String series = "tasuki_schedule_failures{runbook=\"look\",schedule=\"ID\",target=\"prod-a\"} ";
+    String failing = series.replace("ID", here.in("UCT").id()) + "1.0";
+    assertThat(await(() -> management.get("/metrics", taro).body(), it -> it.contains(failing)))
+        .contains(
+            series.replace("ID", here.in("Etc/UTC").id()) + "0.0",
+            "tasuki_schedule_overdue_seconds{");
   }
 }

@@ -71,6 +71,7 @@ final class UnattendedSandbox implements AutoCloseable {
   final FakeIssuer issuer = new FakeIssuer();
   final List<LoopbackHttp.Request> taken = new CopyOnWriteArrayList<>();
   final List<LoopbackHttp.Request> turnedAway = new CopyOnWriteArrayList<>();
+  final List<String> googleChat = new CopyOnWriteArrayList<>();
   final AtomicBoolean receiving = new AtomicBoolean(true);
   final Sandbox sandbox;
 
@@ -95,9 +96,16 @@ final class UnattendedSandbox implements AutoCloseable {
                 .setTarget(sandbox.temporalAddress())
                 .build());
     Path secret = Files.writeString(Files.createTempFile(folder, "secret", ""), SECRET);
+    Path webhook =
+        Files.writeString(Files.createTempFile(folder, "webhook", ""), receiver.url() + "/chat");
     Files.writeString(
         sandbox.configuration(),
         Files.readString(sandbox.configuration())
+                .replace(
+                    "\nsystems:\n",
+                    "\nsystems:\n  space: { kind: google-chat, webhook: \"file:"
+                        + webhook
+                        + "\" }\n")
                 .replace(
                     "runbooks: []",
                     "runbooks: { bundle: "
@@ -114,7 +122,7 @@ final class UnattendedSandbox implements AutoCloseable {
                     "  may:\n",
                     """
                   may:
-                    - { verbs: [execute], who: ["schedule:aside"] }
+                    - { verbs: [execute], who: ["schedule:aside", "schedule:grow"] }
                     - { verbs: [view], who: ["@sre-oncall"] }
                     - { verbs: [view], runbooks: [look], who: [jiro] }
                 """)
@@ -156,6 +164,10 @@ final class UnattendedSandbox implements AutoCloseable {
   }
 
   private Optional<LoopbackHttp.Response> receive(LoopbackHttp.Request request) {
+    if (request.path().equals("/chat")) {
+      googleChat.add(request.body().text());
+      return Optional.of(LoopbackHttp.Response.json(200, Map.of()));
+    }
     boolean takes = receiving.get();
     (takes ? taken : turnedAway).add(request);
     return Optional.of(new LoopbackHttp.Response(takes ? 200 : 503, "text/plain", Content.of(".")));
@@ -197,13 +209,17 @@ final class UnattendedSandbox implements AutoCloseable {
 
   /** Starts what a schedule would start, with an input of one's choice; the run that came of it. */
   String wake(String schedule) {
+    return wake(schedule, Instant.parse("2031-01-01T00:00:00Z"));
+  }
+
+  String wake(String schedule, Instant time) {
     WorkflowStub stub =
         WorkflowClient.newInstance(temporal)
             .newUntypedWorkflowStub(
                 "tasuki-schedule",
                 WorkflowOptions.newBuilder()
                     .setTaskQueue(TaskQueues.STARTER)
-                    .setWorkflowId("tasuki-schedule:" + schedule + "-2031-01-01T00:00:00Z")
+                    .setWorkflowId("tasuki-schedule:" + schedule + "-" + time)
                     .build());
     stub.start(
         Map.of("runbook", "node-replace", "mode", "execute", "parameters", Map.of("word", "mine")));
@@ -268,6 +284,19 @@ final class UnattendedSandbox implements AutoCloseable {
         .filter(one -> one.text().contains(beginning))
         .map(one -> Json.write(one.blocks()))
         .toList();
+  }
+
+  /** The Slack message about a schedule, once Slack and Google Chat have exactly one each. */
+  String toldOnce(String zone, String title) {
+    String id = in(zone).id();
+    Predicate<String> fits = text -> text.contains(id) && text.contains(title);
+    assertThat(await(() -> googleChat, all -> all.stream().anyMatch(fits)))
+        .filteredOn(fits)
+        .hasSize(1);
+    List<String> inSlack =
+        await(() -> said(title).stream().filter(fits).toList(), all -> !all.isEmpty());
+    assertThat(inSlack).hasSize(1);
+    return inSlack.getFirst();
   }
 
   /** When Temporal would wake the starter. */

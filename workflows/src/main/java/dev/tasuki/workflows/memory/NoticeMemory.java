@@ -20,6 +20,10 @@ public final class NoticeMemory implements MemoryWorkflow {
           .setSummary("announces a problem")
           .build();
 
+  /** No repeat makes up for a lost one, so it has to outlast a weekend without workers or chat. */
+  private static final ActivityOptions TELLING_OWNER =
+      ActivityOptions.newBuilder(TELLING).setScheduleToCloseTimeout(Duration.ofDays(3)).build();
+
   private long came;
 
   @Override
@@ -39,7 +43,7 @@ public final class NoticeMemory implements MemoryWorkflow {
   private static void tell(Notice notice) {
     try {
       var _ =
-          Workflow.newUntypedActivityStub(TELLING)
+          Workflow.newUntypedActivityStub(notice.forOwner().isPresent() ? TELLING_OWNER : TELLING)
               .execute(
                   ActivityNames.NOTICE,
                   NoticeTold.class,

@@ -1,9 +1,14 @@
 package dev.tasuki.protocol.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.tasuki.record.Target;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,6 +18,9 @@ import java.util.Optional;
  * @param note why it is paused, or why it starts nothing
  * @param skipped times that were left out since the run before was still open
  * @param missed times that Temporal was away for longer than {@code catch-up}
+ * @param results the last ones, the newest first
+ * @param problem the latest result that needed attention, until a later start succeeds
+ * @param failures the number of starts that have needed attention since the last recovery
  */
 public record ScheduleSummary(
     String id,
@@ -26,9 +34,64 @@ public record ScheduleSummary(
     Optional<Instant> next,
     long skipped,
     long missed,
-    @Beside Text noteText) {
+    @Beside Text noteText,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ScheduleResult> results,
+    Optional<Instant> lastSuccess,
+    Optional<ScheduleResult> problem,
+    long failures) {
   public ScheduleSummary {
     noteText = Text.beside(note, noteText);
+    results = List.copyOf(results);
+  }
+
+  /** Whether it belongs in the inbox. Whoever has paused a schedule knows about it. */
+  public boolean needsAttention() {
+    return state == State.REFUSED || (state != State.PAUSED && problem.isPresent());
+  }
+
+  /** Its runbook, and its target if it has one. */
+  public String subject() {
+    return target.equals(Target.none().name()) ? runbook : runbook + " · " + target;
+  }
+
+  /** A time in the zone of the schedule, with the name of that zone. */
+  public String time(Instant at) {
+    return time(at, zone);
+  }
+
+  public static String time(Instant at, String zone) {
+    return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm VV").format(at.atZone(ZoneId.of(zone)));
+  }
+
+  /** The states of the last three results. */
+  public Text resultsInWords() {
+    if (results.isEmpty()) {
+      return runbook.isEmpty() ? Text.EMPTY : Text.of("schedules.no-results");
+    }
+    return Text.of(
+        "schedules.results",
+        Text.join(" / ", results.stream().limit(3).map(ScheduleResult::inWords).toList()),
+        time(results.getFirst().at()));
+  }
+
+  /** What is wrong; empty if nothing is. */
+  public Text problemInWords() {
+    return problem
+        .map(it -> it.message().isEmpty() ? it.inWords() : it.messageText())
+        .orElse(Text.EMPTY);
+  }
+
+  /** How often something was wrong, and when the schedule last worked; empty if nothing is. */
+  public Text failuresInWords() {
+    if (problem.isEmpty()) {
+      return Text.EMPTY;
+    }
+    return Text.of(
+        "schedules.failures",
+        failures,
+        lastSuccess
+            .map(at -> Text.of("schedules.last-success", time(at)))
+            .orElseGet(() -> Text.of("schedules.no-success")));
   }
 
   /** How a schedule stands. */

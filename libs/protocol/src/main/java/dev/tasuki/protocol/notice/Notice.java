@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param why the reason in English, with what to do next
  * @param command that helps
  * @param slackUsers ids of those whom it concerns most
+ * @param forOwner if present, it is posted in place of the message of the kind
  */
 public record Notice(
     Kind kind,
@@ -25,9 +26,37 @@ public record Notice(
     String why,
     String command,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<String>> slackUsers,
-    @Beside Text whyText) {
+    @Beside Text whyText,
+    Optional<OwnerNotice> forOwner) {
   public Notice {
     whyText = Text.beside(why, whyText);
+  }
+
+  /** One for the installation's own Slack channel. */
+  public Notice(
+      Kind kind,
+      String alert,
+      String runbook,
+      Optional<RunbookError> error,
+      String why,
+      String command,
+      Optional<List<String>> slackUsers,
+      Text whyText) {
+    this(kind, alert, runbook, error, why, command, slackUsers, whyText, Optional.empty());
+  }
+
+  /** One about a schedule. A worker of an earlier release posts only its title, as the reason. */
+  public static Notice ofSchedule(String runbook, OwnerNotice notice) {
+    return new Notice(
+        Kind.SCHEDULE,
+        "",
+        runbook,
+        Optional.empty(),
+        notice.title().english(),
+        "tasuki schedules",
+        Optional.empty(),
+        notice.title(),
+        Optional.of(notice));
   }
 
   /** One that calls nobody by name. */
@@ -45,7 +74,7 @@ public record Notice(
   public enum Kind {
     /** An alert fits a runbook, and nothing could be started for it. */
     ALERT,
-    /** A schedule cannot start its run. */
+    /** A schedule needs attention, or has recovered. */
     SCHEDULE,
     /** The morning message: {@code why} is all of it, line by line, in the configured language. */
     READINESS,

@@ -102,6 +102,7 @@ final class Bundles {
           "render",
           "pull-requests",
           "render-programs",
+          "scheduled",
           "script-pods",
           "script-output",
           "script-shell",

@@ -4,6 +4,7 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.protocol.api.TemporaryMeasure;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Person;
@@ -15,6 +16,7 @@ import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.listing.TemporaryMeasures;
+import dev.tasuki.starter.schedule.Schedules;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +39,7 @@ final class OpenProblemReads {
   private final Runs runs;
   private final TemporaryMeasures measures;
   private final RunViewers viewers;
+  private final Schedules schedules;
   private final Cache<List<Object>, ReaderParts> readers =
       CacheBuilder.newBuilder().maximumSize(200).expireAfterAccess(Duration.ofDays(1)).build();
 
@@ -44,7 +47,8 @@ final class OpenProblemReads {
       SharedRead<OpenFailures.Found> failures,
       SharedRead<List<IncidentView>> incidents,
       SharedRead<List<Pause>> pauses,
-      SharedRead<List<TemporaryMeasure>> measures) {}
+      SharedRead<List<TemporaryMeasure>> measures,
+      SharedRead<List<ScheduleSummary>> schedules) {}
 
   OpenProblemReads(
       OpenFailures failures,
@@ -53,6 +57,7 @@ final class OpenProblemReads {
       Runs runs,
       TemporaryMeasures measures,
       RunViewers viewers,
+      Schedules schedules,
       TasukiConfiguration configuration) {
     // A reader may have lost the right to see what was read.
     configuration.live().onChange(_ -> readers.invalidateAll());
@@ -62,6 +67,7 @@ final class OpenProblemReads {
     this.runs = runs;
     this.measures = measures;
     this.viewers = viewers;
+    this.schedules = schedules;
   }
 
   OpenProblems of(Person person, PageWords words) {
@@ -74,7 +80,9 @@ final class OpenProblemReads {
     var led = parts.incidents().lastKnown(PATIENCE);
     var paused = parts.pauses().lastKnown(PATIENCE);
     var temporary = parts.measures().lastKnown(PATIENCE);
-    return new OpenProblems(broken.join(), led.join(), paused.join(), temporary.join());
+    var scheduled = parts.schedules().lastKnown(PATIENCE);
+    return new OpenProblems(
+        broken.join(), led.join(), paused.join(), temporary.join(), scheduled.join());
   }
 
   private ReaderParts parts(Person person, Locale language) {
@@ -88,7 +96,8 @@ final class OpenProblemReads {
             Duration.ofSeconds(30),
             _ ->
                 viewers.measures(
-                    person, measures.of(runs.withTemporaryMeasure(person), 1).measures())));
+                    person, measures.of(runs.withTemporaryMeasure(person), 1).measures())),
+        shared(Duration.ofSeconds(15), _ -> schedules.needingAttention(person)));
   }
 
   private static <T> SharedRead<T> shared(Duration fresh, Function<Consumer<T>, T> read) {

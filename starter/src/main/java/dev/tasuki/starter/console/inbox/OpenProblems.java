@@ -2,6 +2,7 @@ package dev.tasuki.starter.console.inbox;
 
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.protocol.api.OpenFailure;
+import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.protocol.api.TemporaryMeasure;
 import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runs.pause.Pause;
@@ -16,9 +17,10 @@ public record OpenProblems(
     LastKnown<OpenFailures.Found> failures,
     LastKnown<List<IncidentView>> incidents,
     LastKnown<List<Pause>> pauses,
-    LastKnown<List<TemporaryMeasure>> measures) {
+    LastKnown<List<TemporaryMeasure>> measures,
+    LastKnown<List<ScheduleSummary>> schedules) {
   public List<LastKnown<?>> parts() {
-    return List.of(failures, incidents, pauses, measures);
+    return List.of(failures, incidents, pauses, measures, schedules);
   }
 
   /** Whether every part was read, and nothing is broken. A temporary measure is not a failure. */
@@ -29,6 +31,7 @@ public record OpenProblems(
             .isPresent()
         && incidents.current().filter(List::isEmpty).isPresent()
         && measures.current().isPresent()
+        && schedules.current().filter(List::isEmpty).isPresent()
         && pauses.current().filter(List::isEmpty).isPresent();
   }
 

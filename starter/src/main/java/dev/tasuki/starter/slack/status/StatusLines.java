@@ -100,9 +100,12 @@ public final class StatusLines {
         SlackText.code(schedule.cron(), NAME) + " " + said(schedule.zone()),
         schedule
             .next()
-            .map(at -> Text.of("web.status.schedule.next", SlackText.date(at)).in(language))
+            .map(at -> Text.of("web.status.schedule.next", said(schedule.time(at))).in(language))
             .orElse(""),
-        sentence(schedule.noteText()));
+        sentence(schedule.noteText()),
+        sentence(schedule.problemInWords()),
+        sentence(schedule.failuresInWords()),
+        sentence(schedule.resultsInWords()));
   }
 
   private String alert(AlertEntry entry) {

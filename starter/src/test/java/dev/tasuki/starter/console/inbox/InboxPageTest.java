@@ -120,6 +120,7 @@ final class InboxPageTest {
             known(new OpenFailures.Found(failures, false, List.of())),
             known(List.of()),
             known(List.of()),
+            known(List.of()),
             known(List.of()));
     InboxPage page =
         new InboxPage(problems, known(items), false, items, items.size(), 0, false, false);

@@ -205,7 +205,11 @@ final class ConsoleCommandsTest {
         Optional.empty(),
         0,
         0,
-        Text.EMPTY);
+        Text.EMPTY,
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        0);
   }
 
   private static Visit visit(Locale language) {

@@ -2,16 +2,25 @@ package dev.tasuki.activities.tests.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.activities.notice.OwnerNotices;
+import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.slack.TellNotice;
+import dev.tasuki.activities.webhook.ChatWebhooks;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.notice.Notice;
 import dev.tasuki.protocol.notice.NoticeRequest;
+import dev.tasuki.protocol.notice.OwnerNotice;
+import dev.tasuki.record.Target;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.sandbox.slack.SlackFixture;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +50,37 @@ class TellNoticeTest {
           .contains("Nothing was started", "KubeNodeNotReady", "no label", "TSK303")
           .contains("/runbook start node-replace")
           .doesNotContain("<!channel");
+    }
+  }
+
+  @Test
+  void anOwnerIsMentionedOnceInTheFirstChannelThatWorksAndInItsLanguage() throws Exception {
+    String routing =
+        "signing-secrets: [env:SIGNING], channels: [{ channel: C0GONE, runbooks: [disk] }, { channel: C0SANDBOX, runbooks: [other], language: ja }]";
+    OwnerNotice notice =
+        new OwnerNotice(
+            Optional.empty(),
+            Target.none(),
+            List.of("@sre-oncall"),
+            Text.of("scheduled.lost"),
+            List.of(Text.literal("<!channel>")),
+            Optional.empty());
+    NoticeRequest request =
+        new NoticeRequest(
+            "tasuki-memory:x", "first-run", Instant.now(), Notice.ofSchedule("disk", notice));
+    try (SlackFixture fixture = new SlackFixture(Duration.ofSeconds(30), routing)) {
+      ChatWebhooks webhooks =
+          new ChatWebhooks(
+              new Systems(fixture.configuration.systems(), Secrets.of(Map.of())::find));
+      var tell =
+          new OwnerNotices(fixture.configuration, webhooks, fixture.clock)
+              .toSlack(fixture.api, fixture.configuration.slack().orElseThrow());
+
+      assertThat(tell.run(request)).isEqualTo(tell.run(request));
+      assertThat(fixture.slack.messages()).hasSize(1);
+      assertThat(Json.write(fixture.slack.messages().getFirst().blocks()))
+          .contains("<@U0ALICE>", "結果は分かりません")
+          .doesNotContain("U0BOB", "<!channel");
     }
   }
 
