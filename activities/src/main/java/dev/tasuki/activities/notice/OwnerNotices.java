@@ -1,8 +1,8 @@
 package dev.tasuki.activities.notice;
 
 import dev.tasuki.activities.dispatch.EngineActivity;
+import dev.tasuki.activities.slack.RoutedChannels;
 import dev.tasuki.activities.slack.SlackApi;
-import dev.tasuki.activities.slack.SlackFailure;
 import dev.tasuki.activities.slack.TellNotice;
 import dev.tasuki.activities.webhook.ChatWebhooks;
 import dev.tasuki.activities.webhook.WebhookNotice;
@@ -22,18 +22,14 @@ import dev.tasuki.slack.run.Mentions;
 import dev.tasuki.values.message.Text;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Posts an {@link OwnerNotice} to its webhook, or to the Slack channel of the runbook's runs. */
 public record OwnerNotices(
     TasukiConfiguration configuration, ChatWebhooks webhooks, InstantSource clock) {
 
-  private static final Logger LOG = LoggerFactory.getLogger(OwnerNotices.class);
   private static final int LONGEST = 800;
 
   /** The activity for all notices. It passes on those that name no webhook. */
@@ -61,7 +57,7 @@ public record OwnerNotices(
             request
                 .notice()
                 .forOwner()
-                .map(notice -> post(api, slack, request, notice))
+                .map(notice -> post(api, request, notice))
                 .orElseGet(() -> general.run(request)));
   }
 
@@ -87,22 +83,12 @@ public record OwnerNotices(
     return new NoticeTold(webhook);
   }
 
-  private NoticeTold post(
-      SlackApi api, SlackConfiguration slack, NoticeRequest request, OwnerNotice notice) {
-    Iterator<String> channels =
-        slack.routing().of(request.notice().runbook(), notice.target(), slack.channel()).iterator();
-    while (true) {
-      String channel = channels.next();
-      Locale language = slack.routing().language(channel).orElse(configuration.language());
-      try {
-        return new TellNotice(api, channel, language).postOnce(request, message(notice, language));
-      } catch (SlackFailure e) {
-        if (!e.channelUnusable() || !channels.hasNext()) {
-          throw e;
-        }
-        LOG.warn("channel {} takes no messages ({}); the next one gets them", channel, e.word());
-      }
-    }
+  private NoticeTold post(SlackApi api, NoticeRequest request, OwnerNotice notice) {
+    return new RoutedChannels(configuration, request.notice().runbook(), notice.target())
+        .post(
+            (channel, language) ->
+                new TellNotice(api, channel, language)
+                    .postOnce(request, message(notice, language)));
   }
 
   private SlackMessage message(OwnerNotice notice, Locale language) {

@@ -5,7 +5,7 @@ import dev.tasuki.problem.RunbookError;
 import java.util.Set;
 
 /** A call to Slack that failed, with what is known of its effect. */
-public final class SlackFailure extends RuntimeException {
+final class SlackFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final Set<String> CHANNEL_UNUSABLE =
       Set.of(
@@ -36,7 +36,7 @@ public final class SlackFailure extends RuntimeException {
   }
 
   /** Whether the channel takes no messages of the app, as an archived one does. */
-  public boolean channelUnusable() {
+  boolean channelUnusable() {
     return CHANNEL_UNUSABLE.contains(word);
   }
 
@@ -46,7 +46,7 @@ public final class SlackFailure extends RuntimeException {
   }
 
   /** Slack's word for a refusal; empty for another failure. */
-  public String word() {
+  String word() {
     return word;
   }
 }

@@ -6,7 +6,6 @@ import dev.tasuki.activities.webhook.ChatWebhooks;
 import dev.tasuki.activities.webhook.WebhookNotice;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.console.ConsoleLinks;
-import dev.tasuki.configuration.policy.SlackConfiguration;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ActivityNames;
@@ -30,10 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * Posts a notice about a standing approval in the first channel of its runbook, and to each
- * webhook.
- */
+/** Posts a notice about a standing approval in the channel of its runbook, and to each webhook. */
 public record TellOfStanding(
     TasukiConfiguration configuration, Optional<SlackApi> slack, ChatWebhooks webhooks)
     implements EngineActivity<StandingNotice, NoticeTold> {
@@ -96,23 +92,17 @@ public record TellOfStanding(
   }
 
   private String post(SlackApi api, StandingNotice notice, Target target) {
-    SlackConfiguration settings = configuration.slack().orElseThrow();
-    StandingRecord request = notice.request();
-    String channel =
-        settings.routing().of(request.terms().runbook(), target, settings.channel()).getFirst();
-    SlackApi.Place place = new SlackApi.Place(channel, Optional.empty(), false);
+    String runbook = notice.request().terms().runbook();
     MessageMetadata mark =
-        new MessageMetadata("standing:" + request.id(), request.terms().runbook(), notice.key());
-    return api.find(place, mark::isOn, notice.at().minus(SKEW))
-        .map(Message::getTs)
-        .orElseGet(
-            () ->
-                api.post(
-                    place,
-                    message(
-                        notice,
-                        settings.routing().language(channel).orElse(configuration.language())),
-                    mark));
+        new MessageMetadata("standing:" + notice.request().id(), runbook, notice.key());
+    return new RoutedChannels(configuration, runbook, target)
+        .post(
+            (channel, language) -> {
+              SlackApi.Place place = new SlackApi.Place(channel, Optional.empty(), false);
+              return api.find(place, mark::isOn, notice.at().minus(SKEW))
+                  .map(Message::getTs)
+                  .orElseGet(() -> api.post(place, message(notice, language), mark));
+            });
   }
 
   private SlackMessage message(StandingNotice notice, Locale language) {
