@@ -105,7 +105,7 @@ final class UnattendedRollbackIT {
                     ContainerCluster.of(sandbox.kubernetes())
                         .kubectl()
                         .get(it, "deployment/api")
-                        .at("/spec/template")
+                        .requiredAt("/spec/template/spec/containers/0/args")
                         .toString()
                         .contains("exit 1"))
             .containsExactly(true, false, true);
