@@ -42,6 +42,7 @@
     <aside class="stack">
       <div id="facts" data-live>@template.run.facts(visit = visit, page = page)</div>
       <div id="controls" data-live>@template.parts.actions(visit = visit, forms = page.controls())</div>
+      <div id="standing" data-live>@if(page.offersStanding())<a class="button" href="${PagePaths.standingRequest(run.id())}">${words.text("web.standing.request")}</a>@endif</div>
     </aside>
   </div>
 `)

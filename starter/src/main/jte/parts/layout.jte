@@ -17,8 +17,8 @@
 <header class="side">
   <a class="brand" href="/console"><img src="/console/assets/icon.svg?v=${AssetRoutes.VERSION}" alt="" width="26" height="26">Tasuki</a>
   <nav aria-label="${words.text("web.menu")}">
-    @for(String name : List.of("inbox", "incidents", "alerts", "runbooks", "history", "status"))
-      <a href="/console${name.equals("inbox") ? "" : "/" + name}" aria-current="${name.equals(section) ? "page" : null}">@template.parts.icon(name = name)<span>${words.text("web.nav." + name)}</span></a>
+    @for(String name : List.of("inbox", "incidents", "alerts", "runbooks", "standing", "history", "status"))
+      <a href="/console${name.equals("inbox") ? "" : "/" + name}" aria-current="${name.equals(section) ? "page" : null}">@template.parts.icon(name = name.equals("standing") ? "shield" : name)<span>${words.text("web.nav." + name)}</span></a>
     @endfor
   </nav>
   <details class="account">

@@ -64,6 +64,7 @@ import dev.tasuki.cli.run.SkipItemCommand;
 import dev.tasuki.cli.run.StartCommand;
 import dev.tasuki.cli.run.TemporaryCommand;
 import dev.tasuki.cli.run.UndoCommand;
+import dev.tasuki.cli.standing.StandingCommand;
 import dev.tasuki.values.message.Text;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,6 +104,7 @@ public enum HelpSection {
       IncidentGroup.class,
       AlertsCommand.class,
       BreakersCommand.class,
+      StandingCommand.class,
       LocksCommand.class,
       TemporaryCommand.class,
       FreezesCommand.class,

@@ -14,17 +14,20 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** A command that talks to the starter. */
 public abstract class ServerCommand extends OutputCommand {
   private static final String DEFAULT_SERVER = "http://localhost:8080";
+  private static final Pattern DIGEST = Pattern.compile("(?:sha256:)?([0-9a-f]{8,64})");
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
   @Option(
@@ -78,6 +81,15 @@ public abstract class ServerCommand extends OutputCommand {
     if (command.needsReason() && reason.isBlank()) {
       throw wrongUsage("cli.reason.missing", command.words());
     }
+  }
+
+  /** The digits of a digest, or of its beginning, as it was typed. */
+  public final String digestDigits(String typed) {
+    var matcher = DIGEST.matcher(typed.toLowerCase(Locale.ROOT));
+    if (!matcher.matches()) {
+      throw wrongUsage("cli.digest.invalid", typed);
+    }
+    return matcher.group(1);
   }
 
   /** Posts the user's request and prints the result. */

@@ -10,17 +10,14 @@ import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunText;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** An answer to a gate, bound to the approval request as it was shown. */
 abstract class DecisionCommand extends OneRunCommand {
-  private static final Pattern PREFIX = Pattern.compile("(?:sha256:)?([0-9a-f]{8,64})");
   private static final int SHOWN_DIGITS = 12;
 
   @Parameters(
@@ -52,7 +49,7 @@ abstract class DecisionCommand extends OneRunCommand {
 
   @Override
   public ExitCode execute() {
-    String digits = digits();
+    String digits = digest == null ? "" : digestDigits(digest);
     Api api = api();
     RunPage page = page(api);
     OpenApproval approval = openRequest(page);
@@ -80,17 +77,6 @@ abstract class DecisionCommand extends OneRunCommand {
             Optional.of(confirmation).filter(text -> !text.isEmpty()),
             breakGlass());
     return order(api, "runs/" + Api.encoded(page.view().id()) + "/decisions", request);
-  }
-
-  private String digits() {
-    if (digest == null) {
-      return "";
-    }
-    var matcher = PREFIX.matcher(digest.toLowerCase(Locale.ROOT));
-    if (!matcher.matches()) {
-      throw wrongUsage("cli.digest.invalid", digest);
-    }
-    return matcher.group(1);
   }
 
   /**

@@ -40,6 +40,7 @@ final class SlackCommandsTest {
             fixture.service,
             fixture.incidents,
             fixture.status,
+            fixture.standing,
             fixture.configuration,
             fixture.clock);
 

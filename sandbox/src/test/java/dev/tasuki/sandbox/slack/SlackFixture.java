@@ -61,6 +61,7 @@ public final class SlackFixture implements AutoCloseable {
   final RecordingRunService service = new RecordingRunService();
   public final RecordingIncidents incidents = new RecordingIncidents();
   final RecordingStatus status = new RecordingStatus();
+  final RecordingStanding standing = new RecordingStanding();
   final List<String> audited = new CopyOnWriteArrayList<>();
   public final SlackApi api;
   public final Announcer announcer;
@@ -106,7 +107,8 @@ public final class SlackFixture implements AutoCloseable {
                 clock),
             service,
             incidents,
-            status);
+            status,
+            standing);
     starter = LoopbackHttp.start(0, request -> Optional.of(enter(request)));
     slack.connect(URI.create(starter.url()));
   }

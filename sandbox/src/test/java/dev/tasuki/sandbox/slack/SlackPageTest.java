@@ -46,6 +46,7 @@ final class SlackPageTest {
             fixture.service,
             fixture.incidents,
             fixture.status,
+            fixture.standing,
             fixture.configuration,
             fixture.clock);
   }

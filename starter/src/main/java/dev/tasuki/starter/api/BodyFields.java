@@ -98,6 +98,9 @@ record BodyFields(ObjectNode node) {
     if (raw == int.class) {
       return find(name, JsonNode::isInt, Text.of("expected.whole")).map(JsonNode::asInt).orElse(0);
     }
+    if (raw == Optional.class && holds(type, Integer.class)) {
+      return find(name, JsonNode::isInt, Text.of("expected.whole")).map(JsonNode::asInt);
+    }
     if (raw == Optional.class) {
       return text(name).map(text -> holds(type, Instant.class) ? moment(name, text) : text);
     }
@@ -107,9 +110,23 @@ record BodyFields(ObjectNode node) {
           : items(name, JsonNode::isTextual, Text.of("request.expected.names"));
     }
     if (raw == SortedMap.class) {
+      if (type.containedTypeOrUnknown(1).hasRawClass(String.class)) {
+        checkTexts(name);
+      }
       return find(name, JsonNode::isObject, OBJECT).map(Json::tree).orElseGet(TreeMap::new);
     }
     return raw == Instant.class ? moment(name, required(name)) : choice(name, raw);
+  }
+
+  private void checkTexts(String name) {
+    for (Map.Entry<String, JsonNode> entry : node.path(name).properties()) {
+      if (!entry.getValue().isTextual()) {
+        throw wrong(
+            name + "." + Bounded.line(entry.getKey(), 60),
+            entry.getValue().toString(),
+            Text.of("value.kind.text"));
+      }
+    }
   }
 
   private static boolean holds(JavaType container, Class<?> content) {

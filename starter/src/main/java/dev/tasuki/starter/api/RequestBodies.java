@@ -11,10 +11,13 @@ import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.DrillAbortRequest;
 import dev.tasuki.protocol.api.DrillRequest;
 import dev.tasuki.protocol.api.FreezeRequest;
+import dev.tasuki.protocol.api.GrantRequest;
 import dev.tasuki.protocol.api.IncidentRequest;
 import dev.tasuki.protocol.api.OpenIncidentRequest;
 import dev.tasuki.protocol.api.ReviewRequest;
+import dev.tasuki.protocol.api.RevocationRequest;
 import dev.tasuki.protocol.api.ScheduleRequest;
+import dev.tasuki.protocol.api.StandingRequest;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.protocol.api.TakeRequest;
@@ -50,6 +53,18 @@ final class RequestBodies {
   /** Without revision and digest, the answer shows the open approval request. */
   static DecisionRequest decision(byte[] body) {
     return read(body, DecisionRequest.class, "verdict", "gate");
+  }
+
+  static StandingRequest standing(byte[] body) {
+    return read(body, StandingRequest.class, "from", "reason");
+  }
+
+  static GrantRequest grant(byte[] body) {
+    return read(body, GrantRequest.class, "digest");
+  }
+
+  static RevocationRequest revocation(byte[] body) {
+    return read(body, RevocationRequest.class, "reason");
   }
 
   static ReviewRequest review(byte[] body) {

@@ -22,6 +22,15 @@ public final class PagePaths {
     return run(run) + (state.isEmpty() ? "?page=1" : "?state=" + state) + "#loops";
   }
 
+  public static String standing(String id) {
+    return ConsoleLinks.ROOT + "/standing/" + WebUi.encoded(id);
+  }
+
+  /** The form that asks for a standing approval with the values of a run or of an earlier one. */
+  public static String standingRequest(String from) {
+    return ConsoleLinks.ROOT + "/standing/request?from=" + WebUi.encoded(from);
+  }
+
   public static String incident(String id) {
     return ConsoleLinks.incidentPath(id);
   }

@@ -2,6 +2,7 @@ package dev.tasuki.starter.console;
 
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.protocol.api.ScheduleResult;
+import dev.tasuki.protocol.standing.StandingJudge;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
@@ -72,6 +73,15 @@ public enum Tone {
       case DONE -> GOOD;
       case UNKNOWN, HELD -> HELD;
       case FAILED, TIMED_OUT, DENIED -> BAD;
+    };
+  }
+
+  public static Tone of(StandingJudge.State state) {
+    return switch (state) {
+      case ACTIVE -> GOOD;
+      case WAITING -> WAITING;
+      case SUSPENDED, LAPSED, OUTDATED -> HELD;
+      case EXPIRED, REVOKED -> SKIPPED;
     };
   }
 

@@ -19,6 +19,7 @@ import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.slack.dialog.RunService;
+import dev.tasuki.starter.standing.StandingService;
 import dev.tasuki.starter.status.StatusService;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Context;
@@ -41,6 +42,7 @@ final class SlackBeans {
       RunService service,
       Incidents incidents,
       StatusService status,
+      StandingService standing,
       Audit audit,
       Clock clock) {
     SlackEndpoint.Settings settings =
@@ -56,7 +58,11 @@ final class SlackBeans {
             .map(
                 _ ->
                     new SlackEndpoint(
-                        settings, service, new StarterIncidentService(incidents), status)));
+                        settings,
+                        service,
+                        new StarterIncidentService(incidents),
+                        status,
+                        standing)));
   }
 
   @Singleton

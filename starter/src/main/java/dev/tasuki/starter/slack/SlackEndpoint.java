@@ -18,6 +18,7 @@ import dev.tasuki.starter.slack.dialog.PersonRequest;
 import dev.tasuki.starter.slack.dialog.RunService;
 import dev.tasuki.starter.slack.dialog.SlackReply;
 import dev.tasuki.starter.slack.dialog.SlackRequest;
+import dev.tasuki.starter.standing.StandingService;
 import dev.tasuki.starter.status.StatusService;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -78,7 +79,11 @@ public final class SlackEndpoint implements AutoCloseable {
   public record Answer(int status, Optional<String> contentType, String body) {}
 
   public SlackEndpoint(
-      Settings settings, RunService service, IncidentService incidents, StatusService status) {
+      Settings settings,
+      RunService service,
+      IncidentService incidents,
+      StatusService status,
+      StandingService standing) {
     SlackConfiguration slack = settings.slack();
     Secrets secrets = settings.secrets();
     this.settings = settings;
@@ -93,7 +98,8 @@ public final class SlackEndpoint implements AutoCloseable {
     this.calls = new SlackCalls(slack.api(), () -> secrets.find(slack.botToken()), outbound);
     this.people = new SlackMembers(settings, calls);
     this.dialogs =
-        new Dialogs(service, incidents, status, settings.configuration(), settings.clock());
+        new Dialogs(
+            service, incidents, status, standing, settings.configuration(), settings.clock());
     this.socket =
         slack
             .appToken()

@@ -4,14 +4,19 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.script.ScriptCode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Trigger;
+import dev.tasuki.runbook.definition.TriggerStart;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.script.WrittenScript;
+import dev.tasuki.runbook.trigger.TriggerMatcher;
 import dev.tasuki.runs.standing.StandingTerms;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /** The action steps of a runbook and its children, as a standing approval sees them. */
@@ -30,6 +35,21 @@ record GatedSteps(PinnedRunbook runbook, Target target) {
     return actions().stream()
         .filter(
             it -> it.gated().isPresent() && (facts(it).risk().changes() || code(it).isPresent()))
+        .toList();
+  }
+
+  Stream<Trigger> executing() {
+    return runbook.definition().triggers().stream()
+        .filter(it -> it.start() == TriggerStart.EXECUTE);
+  }
+
+  /** The parameters of each schedule that executes the runbook on the target. */
+  List<SortedMap<String, Object>> scheduledValues() {
+    return executing()
+        .filter(it -> it.schedule().isPresent())
+        .flatMap(it -> TriggerMatcher.scheduled(runbook.definition(), it).stream())
+        .filter(it -> !target.isPlace() || it.targetName().equals(target.name()))
+        .map(it -> ParameterValues.check(runbook.definition(), it.parameters()).valid())
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package dev.tasuki.starter.standing;
 
+import com.google.common.collect.Lists;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.problem.RunbookError;
@@ -52,7 +53,7 @@ import java.util.function.Supplier;
  * grant again.
  */
 @Singleton
-public final class StandingApprovals {
+public final class StandingApprovals implements StandingService {
   private static final int ID_DIGITS = 8;
   private static final int LONGEST_TERMS = 16_000;
 
@@ -92,7 +93,7 @@ public final class StandingApprovals {
             new TemporalStanding(client, configuration.worker().restoredAt()), journal, clock);
   }
 
-  /** Those that the person may view, beginning with those that wait for a grant. */
+  @Override
   public List<StandingView> list(Person person) {
     return watch.board().approvals().reversed().stream()
         .filter(it -> mayView(person, it))
@@ -101,8 +102,26 @@ public final class StandingApprovals {
         .toList();
   }
 
+  @Override
   public StandingView show(Person person, String id) {
     return view(person, find(person, id));
+  }
+
+  /** A runbook on a target. */
+  public record Place(String runbook, String target) {}
+
+  /** Where the policy allows standing approvals, and the person may ask for one. */
+  public List<Place> places(Person person) {
+    return settings.configuration().policy().standing().stream()
+        .flatMap(rule -> Lists.cartesianProduct(rule.runbooks(), rule.targets()).stream())
+        .map(pair -> new Place(pair.getFirst(), pair.getLast()))
+        .distinct()
+        .filter(
+            it ->
+                runbooks.find(it.runbook()).isPresent()
+                    && allowances.may(
+                        person, Verb.EXECUTE, it.runbook(), settings.target(it.target())))
+        .toList();
   }
 
   /** Whether a front end should offer to start a request from this run's values. */
@@ -119,6 +138,11 @@ public final class StandingApprovals {
         && run.results().verified().orElse(true);
   }
 
+  public StandingDraft draft(Person person, String from, Optional<String> target) {
+    return StandingDraft.of(builder(person, StandingRequest.unchanged(from, target)));
+  }
+
+  @Override
   public StandingView request(Person person, StandingRequest request) {
     return send(
         person,
@@ -138,6 +162,10 @@ public final class StandingApprovals {
                   requiredReason(request.reason()),
                   now);
           StandingTerms terms = record.terms();
+          TermsBuilder.checkKnown(
+              request.integration().stream().toList(),
+              settings.configuration().alerts().keySet().stream(),
+              "standing.unknown-integration");
           var _ = Bounded.whole("bounds", Json.write(terms), LONGEST_TERMS);
           allowances.check(
               new Person(terms.startedBy(), List.of()),
@@ -203,6 +231,7 @@ public final class StandingApprovals {
         judge, new GatedSteps(runbook.on(target).pin(), target), request, defaults);
   }
 
+  @Override
   public StandingView grant(Person person, String id, GrantRequest request) {
     return send(
         person,
@@ -222,7 +251,7 @@ public final class StandingApprovals {
                 RunbookError.NOT_APPROVER, Text.of("standing.not-approver", person.name()));
           }
           if (request.revision() != approval.revision()
-              || !request.digest().equals(approval.request().body().digest())) {
+              || !request.digest().equals(shownDigest(approval))) {
             throw new RunbookException(
                 RunbookError.QUESTION_CHANGED, Text.of("standing.changed", approval.id()));
           }
@@ -230,7 +259,12 @@ public final class StandingApprovals {
         });
   }
 
-  /** Also declines or withdraws a request. */
+  /** A digest that was read before a suspension must not grant it again afterwards. */
+  private static String shownDigest(StandingApproval approval) {
+    return Json.digest(List.of(approval.request().body().digest(), approval.revision()));
+  }
+
+  @Override
   public StandingView revoke(Person person, String id, String reason) {
     return send(
         person,
@@ -337,16 +371,27 @@ public final class StandingApprovals {
     StandingTerms terms = request.terms();
     Optional<GatedSteps> steps = steps(approval);
     StandingJudge.Status status = status(approval, steps);
+    List<String> grantedSoFar =
+        status.state().awaitsGrants()
+            ? judge.grantors(approval).stream().map(Person::name).toList()
+            : List.of();
+    Text says =
+        grantedSoFar.isEmpty()
+            ? status.says()
+            : Text.join(
+                " ",
+                status.says(),
+                Text.of("standing.granted-so-far", String.join(", ", grantedSoFar)));
     TermsText text = new TermsText(settings, terms, steps);
     return new StandingView(
         request.id(),
         terms.runbook(),
         terms.target(),
         status.state(),
-        status.says().english(),
-        status.says(),
+        says.english(),
+        says,
         approval.revision(),
-        request.digest(),
+        shownDigest(approval),
         request.person().name(),
         request.reason(),
         terms.until(),
@@ -359,7 +404,7 @@ public final class StandingApprovals {
         status.state().awaitsGrants()
             && !hasAsked(person, approval)
             && isApprover(person, approval)
-            && judge.grantors(approval).stream().noneMatch(it -> it.name().equals(person.name())),
+            && !grantedSoFar.contains(person.name()),
         approval.whyOver(now()).isEmpty() && mayRevoke(person, approval));
   }
 

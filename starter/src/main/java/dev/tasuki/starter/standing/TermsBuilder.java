@@ -10,11 +10,8 @@ import dev.tasuki.protocol.api.StandingRequest;
 import dev.tasuki.protocol.standing.StandingJudge;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
-import dev.tasuki.runbook.definition.Trigger;
-import dev.tasuki.runbook.definition.TriggerStart;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.parameter.ParameterValues;
-import dev.tasuki.runbook.trigger.TriggerMatcher;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.standing.BoundedChange;
 import dev.tasuki.runs.standing.Loss;
@@ -130,35 +127,23 @@ record TermsBuilder(
     }
   }
 
-  private Stream<Trigger> executing() {
-    return steps.runbook().definition().triggers().stream()
-        .filter(it -> it.start() == TriggerStart.EXECUTE);
-  }
-
   private ValueBound alerts(boolean byAlert) {
     Optional<ValueBound> named = request.alerts().map(ValueBound::parse).or(defaults::alerts);
     if (byAlert != named.isPresent()) {
       throw wrong(Text.of("standing.alert-incomplete"));
     }
-    if (byAlert && executing().allMatch(it -> it.schedule().isPresent())) {
+    if (byAlert && steps.executing().allMatch(it -> it.schedule().isPresent())) {
       throw wrong(Text.of("standing.no-trigger", steps.runbook().definition().id()));
     }
     return named.orElse(ValueBound.exactly(Optional.empty()));
   }
 
-  /** The parameters of each schedule that executes the runbook on the target. */
   private List<SortedMap<String, Object>> scheduledValues() {
-    RunbookDefinition runbook = steps.runbook().definition();
-    List<SortedMap<String, Object>> values =
-        executing()
-            .filter(it -> it.schedule().isPresent())
-            .flatMap(it -> TriggerMatcher.scheduled(runbook, it).stream())
-            .filter(
-                it -> !steps.target().isPlace() || it.targetName().equals(steps.target().name()))
-            .map(it -> ParameterValues.check(runbook, it.parameters()).valid())
-            .toList();
+    List<SortedMap<String, Object>> values = steps.scheduledValues();
     if (values.isEmpty()) {
-      throw wrong(Text.of("standing.no-schedule", runbook.id(), steps.target().name()));
+      throw wrong(
+          Text.of(
+              "standing.no-schedule", steps.runbook().definition().id(), steps.target().name()));
     }
     return values;
   }
@@ -246,7 +231,7 @@ record TermsBuilder(
                 .flatMap(
                     it ->
                         steps.facts(it).targetFields().stream()
-                            .filter(GatedSteps.action(it).with()::containsKey))
+                            .filter(name -> GatedSteps.action(it).with().containsKey(name)))
                 .toList());
     bounds.values().removeIf(ValueBound.exactly(Optional.empty())::equals);
     defaults.inputs.forEach(
@@ -274,11 +259,14 @@ record TermsBuilder(
   }
 
   private List<String> losses() {
+    if (request.losses().equals(StandingRequest.NO_LOSS)) {
+      return List.of();
+    }
     checkKnown(request.losses(), Stream.of(Loss.values()).map(Loss::word), "standing.unknown-loss");
     return request.losses().isEmpty() ? defaults.losses : request.losses();
   }
 
-  private static void checkKnown(Collection<String> given, Stream<String> names, String key) {
+  static void checkKnown(Collection<String> given, Stream<String> names, String key) {
     List<String> known = names.distinct().sorted().toList();
     for (String name : given) {
       if (!known.contains(name)) {

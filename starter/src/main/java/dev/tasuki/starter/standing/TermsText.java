@@ -12,14 +12,17 @@ import dev.tasuki.runs.standing.Loss;
 import dev.tasuki.runs.standing.StandingTerms;
 import dev.tasuki.runs.standing.ValueBound;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.DurationText;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,15 +32,28 @@ import java.util.stream.Stream;
  * @param steps empty if the runbook is no longer the one that it binds
  */
 record TermsText(StandingSettings settings, StandingTerms terms, Optional<GatedSteps> steps) {
-  private static final int LONGEST_BINDING = 600;
+  private static final Pattern STORED_DURATION =
+      Pattern.compile("PT(?=\\d)(\\d{1,6}H)?(\\d{1,2}M)?(\\d{1,2}S)?");
+  private static final String COMPUTED = "…";
+  private static final Text WITHOUT_UNDO = Text.of("standing.section.without-undo");
+  private static final Text WITH_UNDO = Text.of("standing.section.with-undo");
+  private static final Text READS = Text.of("standing.section.reads");
+  private static final Text CLEANUP = Text.of("standing.section.cleanup");
 
+  /**
+   * What the requester has chosen comes first, and then the changes, beginning with the gravest.
+   */
   List<StandingView.Section> sections() {
     return Stream.of(
-            StandingView.Section.of(Text.of("standing.section.changes"), changes(true)),
+            StandingView.Section.of(Text.of("standing.section.when"), occasion()),
             StandingView.Section.of(Text.of("standing.section.varies"), varying()),
-            StandingView.Section.of(Text.of("standing.section.fixed"), fixed()),
             StandingView.Section.of(Text.of("standing.section.limits"), limits()),
-            StandingView.Section.of(Text.of("standing.section.asks"), changes(false)))
+            covered(WITHOUT_UNDO),
+            covered(WITH_UNDO),
+            covered(READS),
+            covered(CLEANUP),
+            section(Text.of("standing.section.asks"), gated(false).filter(it -> !it.unwinding())),
+            StandingView.Section.of(Text.of("standing.section.fixed"), fixed()))
         .filter(section -> !section.lines().isEmpty())
         .toList();
   }
@@ -57,14 +73,15 @@ record TermsText(StandingSettings settings, StandingTerms terms, Optional<GatedS
                 all.gated().stream().filter(it -> terms.risk().atLeast(all.risk(it)) == covered));
   }
 
-  private List<Text> changes(boolean covered) {
-    return gated(covered)
-        .filter(it -> covered || !it.unwinding())
-        .map(this::change)
-        .distinct()
-        .toList();
+  private StandingView.Section covered(Text heading) {
+    return section(heading, gated(true).filter(it -> heading(it).equals(heading)));
   }
 
+  private StandingView.Section section(Text heading, Stream<PlacedStep> changes) {
+    return StandingView.Section.of(heading, changes.map(this::change).distinct().toList());
+  }
+
+  /** Leaves out the inputs that are wholly computed, which stand under what may vary. */
   private Text change(PlacedStep placed) {
     Step.Action action = GatedSteps.action(placed);
     SortedMap<String, Object> with = new TreeMap<>(action.with());
@@ -74,16 +91,31 @@ record TermsText(StandingSettings settings, StandingTerms terms, Optional<GatedS
               with.put("script", numberOf(code.script()));
               code.probe().ifPresent(probe -> with.put("probe", numberOf(probe)));
             });
-    String inputs =
+    String call =
         with.entrySet().stream()
-            .map(it -> it.getKey() + "=" + withoutExpressions(ValueBound.written(it.getValue())))
-            .collect(Collectors.joining(", "));
+            .flatMap(TermsText::leaves)
+            .map(it -> Map.entry(it.getKey(), withoutExpressions(it.getValue())))
+            .filter(it -> !it.getValue().equals(COMPUTED) || it.getKey().contains("."))
+            .map(it -> ", " + withoutExpressions(it.getKey()) + "=" + it.getValue())
+            .collect(Collectors.joining("", action.action(), ""));
     return Text.of(
         "standing.change",
         action.head().title().map(title -> withoutExpressions(title.text())).orElse(action.name()),
-        undo(placed),
-        action.action(),
-        inputs);
+        call);
+  }
+
+  /** The values within an input, by paths such as {@code env.DAYS}. */
+  private static Stream<Map.Entry<String, String>> leaves(Map.Entry<String, ?> input) {
+    if (input.getValue() instanceof Map<?, ?> fields && !fields.isEmpty()) {
+      return fields.entrySet().stream()
+          .flatMap(
+              it ->
+                  leaves(
+                      Map.entry(
+                          input.getKey() + "." + it.getKey(),
+                          Objects.<Object>requireNonNullElse(it.getValue(), "null"))));
+    }
+    return Stream.of(Map.entry(input.getKey(), ValueBound.written(input.getValue())));
   }
 
   private String numberOf(String script) {
@@ -91,23 +123,23 @@ record TermsText(StandingSettings settings, StandingTerms terms, Optional<GatedS
   }
 
   private static String withoutExpressions(String template) {
-    return template.replaceAll("\\$\\{(?:[^{}]|\\{[^{}]*+})*+}", "…");
+    return template.replaceAll("\\$\\{(?:[^{}]|\\{[^{}]*+})*+}", COMPUTED);
   }
 
-  private Text undo(PlacedStep placed) {
+  private Text heading(PlacedStep placed) {
     ActionFacts facts = steps.orElseThrow().facts(placed);
     if (!facts.risk().changes()) {
-      return Text.of("standing.change.reads");
+      return READS;
     }
     if (placed.unwinding()) {
-      return Text.of("standing.change.cleanup");
+      return CLEANUP;
     }
     boolean undone =
         GatedSteps.action(placed)
             .undo()
             .map(Undo.BySteps.class::isInstance)
             .orElse(facts.inverse() instanceof Inverse.ByAction);
-    return Text.of(undone ? "standing.change.with-undo" : "standing.change.without-undo");
+    return undone ? WITH_UNDO : WITHOUT_UNDO;
   }
 
   private List<Text> varying() {
@@ -136,52 +168,89 @@ record TermsText(StandingSettings settings, StandingTerms terms, Optional<GatedS
     return lines;
   }
 
+  private List<Text> occasion() {
+    if (terms.startedBy().startsWith(StandingTerms.BY_ALERT)) {
+      return List.of(
+          Text.of(
+              "standing.line.by-alert",
+              terms.startedBy().substring(StandingTerms.BY_ALERT.length())),
+          Text.of("standing.line.alerts", terms.alerts().inWords()));
+    }
+    boolean useless =
+        steps.isPresent() && steps.get().scheduledValues().stream().noneMatch(this::allows);
+    return List.of(Text.of(useless ? "standing.line.no-schedule" : "standing.line.by-schedule"));
+  }
+
+  private boolean allows(Map<String, Object> values) {
+    return terms.parameters().entrySet().stream()
+        .allMatch(it -> it.getValue().allows(Optional.ofNullable(values.get(it.getKey()))));
+  }
+
   private List<Text> fixed() {
-    List<Text> lines = new ArrayList<>();
+    List<Text> lines = new ArrayList<>(bounds(false));
+    terms.bindings().forEach((name, digest) -> lines.add(binding(name, digest)));
     lines.add(
         Text.of(
             "standing.line.version",
             terms.runbook(),
             terms.definition().substring("sha256:".length()).substring(0, 12)));
-    lines.add(
-        byAlert()
-            ? Text.of(
-                "standing.line.by-alert",
-                terms.startedBy().substring(StandingTerms.BY_ALERT.length()))
-            : Text.of("standing.line.by-schedule"));
-    terms
-        .bindings()
-        .forEach(
-            (name, digest) ->
-                lines.add(
-                    settings
-                        .binding(name)
-                        .filter(it -> Json.digestOfText(it).equals(digest))
-                        .map(it -> Text.literal(name + ": " + ShortText.of(it, LONGEST_BINDING)))
-                        .orElse(Text.of("standing.rebound", name))));
-    lines.addAll(bounds(false));
     return lines;
   }
 
-  private boolean byAlert() {
-    return terms.startedBy().startsWith(StandingTerms.BY_ALERT);
+  private Text binding(String name, String digest) {
+    String[] kindAndName = name.split(" ", 2);
+    String key =
+        switch (kindAndName[0]) {
+          case "runner" -> "standing.line.runner";
+          case "action" -> "standing.line.action";
+          default -> "standing.line.target";
+        };
+    return settings
+        .binding(name)
+        .filter(it -> Json.digestOfText(it).equals(digest))
+        .map(it -> Text.of(key, kindAndName[1], it))
+        .orElse(Text.of("standing.rebound", name));
   }
 
+  /** A parameter and an input with the same name and bound share a line. */
   private List<Text> bounds(boolean varying) {
-    return Stream.of(
-            Stream.of(terms.alerts())
-                .filter(it -> byAlert() && it.varies() == varying)
-                .map(it -> Text.of("standing.line.alerts", it.inWords())),
-            lines("standing.line.parameter", terms.parameters(), varying),
-            lines("standing.line.input", terms.inputs(), varying))
-        .flatMap(lines -> lines)
-        .toList();
+    List<Text> lines = new ArrayList<>();
+    terms
+        .parameters()
+        .forEach(
+            (name, bound) -> {
+              if (bound.varies() == varying) {
+                boolean both = bound.equals(terms.inputs().get(name));
+                lines.add(
+                    Text.of(
+                        both ? "standing.line.parameter-and-input" : "standing.line.parameter",
+                        name,
+                        asTyped(bound).inWords()));
+              }
+            });
+    terms
+        .inputs()
+        .forEach(
+            (name, bound) -> {
+              if (bound.varies() == varying && !bound.equals(terms.parameters().get(name))) {
+                lines.add(Text.of("standing.line.input", name, bound.inWords()));
+              }
+            });
+    return lines;
   }
 
-  private static Stream<Text> lines(String key, Map<String, ValueBound> bounds, boolean varying) {
-    return bounds.entrySet().stream()
-        .filter(it -> it.getValue().varies() == varying)
-        .map(it -> Text.of(key, it.getKey(), it.getValue().inWords()));
+  /** Writes durations as {@code 2h}, where a start has {@code PT2H}. */
+  static ValueBound asTyped(ValueBound bound) {
+    return bound instanceof ValueBound.OneOf listed
+        ? new ValueBound.OneOf(
+            listed.values().stream()
+                .map(
+                    it ->
+                        STORED_DURATION.matcher(it).matches()
+                            ? DurationText.write(Duration.parse(it))
+                            : it)
+                .toList())
+        : bound;
   }
 
   private List<Text> limits() {

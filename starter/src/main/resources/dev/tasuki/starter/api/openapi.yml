@@ -676,6 +676,81 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
         default: { $ref: "#/components/responses/Problem" }
+  /api/v1/standing-approvals:
+    get:
+      operationId: listStandingApprovals
+      summary: The standing approvals that the member may view
+      responses:
+        "200":
+          description: Those that wait for a grant come first
+          content:
+            application/json:
+              schema: { type: array, items: { $ref: "#/components/schemas/StandingApproval" } }
+        default: { $ref: "#/components/responses/Problem" }
+    post:
+      operationId: requestStandingApproval
+      summary: Asks for a standing approval
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/StandingRequest" }
+      responses:
+        "200":
+          description: The request with its terms, which other members must grant
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/StandingApproval" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/standing-approvals/{id}:
+    get:
+      operationId: showStandingApproval
+      summary: One standing approval
+      parameters:
+        - { name: id, in: path, required: true, schema: { type: string } }
+      responses:
+        "200":
+          description: Its state, terms, scripts and recent uses
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/StandingApproval" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/standing-approvals/{id}/grants:
+    post:
+      operationId: grantStandingApproval
+      summary: Grants a standing approval as it was shown
+      parameters:
+        - { name: id, in: path, required: true, schema: { type: string } }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/GrantRequest" }
+      responses:
+        "200":
+          description: Its new state, which is active once the quorum is reached
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/StandingApproval" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/standing-approvals/{id}/revocation:
+    post:
+      operationId: revokeStandingApproval
+      summary: Revokes a standing approval, or declines or withdraws its request
+      parameters:
+        - { name: id, in: path, required: true, schema: { type: string } }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/RevocationRequest" }
+      responses:
+        "200":
+          description: The revoked standing approval
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/StandingApproval" }
+        default: { $ref: "#/components/responses/Problem" }
   /api/v1/breakers:
     get:
       operationId: listBreakers
@@ -1625,6 +1700,60 @@ components:
         since: { type: string, format: date-time }
         now: { type: string, description: "What the holder does or waits for." }
         nowText: { $ref: "#/components/schemas/Text" }
+    StandingApproval:
+      type: object
+      properties:
+        digest: { type: string, description: "Of the request and its revision. A grant sends it back." }
+        revision: { type: integer, description: "Rises with each suspension." }
+        id: { type: string }
+        runbook: { type: string }
+        target: { type: string }
+        state: { type: string, enum: [waiting, suspended, lapsed, active, outdated, expired, revoked] }
+        says: { type: string }
+        saysText: { $ref: "#/components/schemas/Text" }
+        requester: { type: string }
+        reason: { type: string }
+        until: { type: string, format: date-time }
+        sections:
+          type: array
+          items:
+            type: object
+            properties:
+              title: { type: string }
+              titleText: { $ref: "#/components/schemas/Text" }
+              lines: { type: array, items: { type: string } }
+              lineTexts: { type: array, items: { $ref: "#/components/schemas/Text" } }
+        scripts: { type: array, items: { type: string } }
+        timesUsed: { type: integer }
+        uses:
+          type: array
+          items:
+            type: object
+            properties:
+              run: { type: string }
+              at: { type: string, format: date-time }
+              result: { type: string }
+        mayGrant: { type: boolean }
+        mayRevoke: { type: boolean }
+    StandingRequest:
+      type: object
+      description: "A bound is a list such as a,b, a range such as 1..5, or * for any value."
+      required: [from, reason]
+      properties:
+        from: { type: string, description: "A runbook, a run that has succeeded, or an earlier standing approval. Its values are the defaults." }
+        integration: { type: string, description: "The integration whose alerts start the runs. Without one, the runbook's schedule starts them." }
+        alerts: { type: string, description: "The bound for the names of those alerts." }
+        parameters: { type: object, description: "Bounds by parameter. The other parameters are fixed.", additionalProperties: { type: string } }
+        inputs: { type: object, description: "Bounds for the inputs of every change, by name.", additionalProperties: { type: string } }
+        losses: { type: array, description: "The accepted kinds of loss: local-data, unmanaged-pods, pruned-objects, field-ownership, serving-pods, or none.", items: { type: string } }
+        until: { type: string, description: "By default, as late as the policy allows.", format: date-time }
+        clickId: { $ref: "#/components/schemas/ClickId" }
+        target: { type: string }
+        mostObjects: { type: integer }
+        usesPerDay: { type: integer }
+        reason: { type: string }
+    GrantRequest: { type: object, required: [revision, digest] }
+    RevocationRequest: { type: object, required: [reason] }
     Breaker:
       type: object
       properties:

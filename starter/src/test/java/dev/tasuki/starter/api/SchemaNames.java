@@ -19,6 +19,7 @@ import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.DrillAbortRequest;
 import dev.tasuki.protocol.api.DrillRequest;
 import dev.tasuki.protocol.api.FreezeRequest;
+import dev.tasuki.protocol.api.GrantRequest;
 import dev.tasuki.protocol.api.IncidentRequest;
 import dev.tasuki.protocol.api.Links;
 import dev.tasuki.protocol.api.LockSummary;
@@ -27,6 +28,7 @@ import dev.tasuki.protocol.api.OpenIncidentRequest;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.ReadinessReport;
 import dev.tasuki.protocol.api.ReviewRequest;
+import dev.tasuki.protocol.api.RevocationRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.RunStateChange;
 import dev.tasuki.protocol.api.RunSummary;
@@ -34,6 +36,8 @@ import dev.tasuki.protocol.api.RunbookSummary;
 import dev.tasuki.protocol.api.ScheduleRequest;
 import dev.tasuki.protocol.api.ScheduleResult;
 import dev.tasuki.protocol.api.ScheduleSummary;
+import dev.tasuki.protocol.api.StandingRequest;
+import dev.tasuki.protocol.api.StandingView;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
@@ -143,6 +147,10 @@ final class SchemaNames {
           entry(LockSummary.class, "LockSummary"),
           entry(LockSummary.Standing.class, "LockStanding"),
           entry(Breaker.class, "Breaker"),
+          entry(StandingView.class, "StandingApproval"),
+          entry(StandingRequest.class, "StandingRequest"),
+          entry(GrantRequest.class, "GrantRequest"),
+          entry(RevocationRequest.class, "RevocationRequest"),
           entry(Answer.class, "Answer"),
           entry(AlertEntry.class, "AlertEntry"),
           entry(AlertEntry.Case.class, "AlertCase"),

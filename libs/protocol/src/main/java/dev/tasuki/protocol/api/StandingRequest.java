@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Asks for a standing approval. A bound is written as {@code a,b}, {@code 1..5} or {@code *}.
@@ -30,4 +31,24 @@ public record StandingRequest(
     Optional<Integer> usesPerDay,
     Optional<Instant> until,
     String reason,
-    String clickId) {}
+    String clickId) {
+  /** Accepts no loss, even if the earlier standing approval did. */
+  public static final List<String> NO_LOSS = List.of("none");
+
+  /** One that keeps all the defaults, and has no reason yet. */
+  public static StandingRequest unchanged(String from, Optional<String> target) {
+    return new StandingRequest(
+        from,
+        target,
+        Optional.empty(),
+        Optional.empty(),
+        new TreeMap<>(),
+        new TreeMap<>(),
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        "",
+        "");
+  }
+}

@@ -53,6 +53,9 @@ public enum CommandGap {
               UserCommand.DECLARE_FREEZE,
               UserCommand.LIFT_FREEZE,
               UserCommand.CLOSE_BREAKER,
+              UserCommand.REQUEST_STANDING,
+              UserCommand.GRANT_STANDING,
+              UserCommand.REVOKE_STANDING,
               UserCommand.TAKE_LOCK,
               UserCommand.PAUSE_SCHEDULE,
               UserCommand.RESUME_SCHEDULE);
@@ -63,6 +66,8 @@ public enum CommandGap {
               UserCommand.LIST_TEMPORARY,
               UserCommand.LIST_FREEZES,
               UserCommand.LIST_BREAKERS,
+              UserCommand.LIST_STANDING,
+              UserCommand.SHOW_STANDING,
               UserCommand.LIST_LOCKS,
               UserCommand.LIST_ON_CALL,
               UserCommand.LIST_SCHEDULES,

@@ -33,6 +33,7 @@ import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.run.RunPresence;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.starter.standing.StandingApprovals;
 import dev.tasuki.workflows.review.ReviewWorkflow;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -70,6 +71,7 @@ final class RunPageRoutes {
   private final FixClicks fixes;
   private final Reruns reruns;
   private final Switching switching;
+  private final StandingApprovals standing;
 
   RunPageRoutes(
       TasukiConfiguration configuration,
@@ -84,7 +86,9 @@ final class RunPageRoutes {
       FixClicks fixes,
       Reruns reruns,
       Switching switching,
+      StandingApprovals standing,
       RunOutputs outputs) {
+    this.standing = standing;
     this.outputs = outputs;
     this.fixes = fixes;
     this.reruns = reruns;
@@ -160,6 +164,7 @@ final class RunPageRoutes {
             next(visit, run),
             StepRow.of(run, visit.words()),
             configuration.journal().isPresent(),
+            standing.mayStartFrom(visit.person(), run),
             FindingCard.of(run, visit.words().language()),
             charts(run, visit.words().language()),
             pauses(visit, run),

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param controls what the reader may do to the run as a whole
  * @param review of a gate that was passed without its approvals
  * @param evidence whether there is a journal to make it from
+ * @param offersStanding whether the reader may ask for a standing approval with its values
  * @param pauses that would keep an approved change from being made
  */
 public record RunScreen(
@@ -40,6 +41,7 @@ public record RunScreen(
     List<FixOffer> next,
     List<StepRow> steps,
     boolean evidence,
+    boolean offersStanding,
     Optional<FindingCard> card,
     List<SeriesChart> charts,
     List<Pause> pauses,

@@ -12,6 +12,7 @@ import dev.tasuki.slack.blockkit.StartOffer;
 import dev.tasuki.slack.incident.IncidentButtons;
 import dev.tasuki.slack.run.RunButtons;
 import dev.tasuki.starter.slack.help.SlackHelp;
+import dev.tasuki.starter.standing.StandingService;
 import dev.tasuki.starter.status.StatusService;
 import dev.tasuki.values.problem.NearestName;
 import java.time.InstantSource;
@@ -59,6 +60,7 @@ public final class Dialogs {
       RunService service,
       IncidentService incidents,
       StatusService status,
+      StandingService standing,
       TasukiConfiguration configuration,
       InstantSource clock) {
     choices = new LoadedChoices(service, configuration);
@@ -116,6 +118,7 @@ public final class Dialogs {
     word(UserCommand.GIVE_BACK_SHIFT, onCall::typed);
     word(UserCommand.LIST_LOCKS, home::locks);
     statusWords(new StatusDialog(status));
+    standingDialogs(new StandingDialog(standing, configuration, clock));
 
     buttons.put(SlackApp.ABOUT, search::aboutMessage);
     buttons.put(RunButtons.DETAILS, run::details);
@@ -152,6 +155,19 @@ public final class Dialogs {
     word(UserCommand.PAUSE_SCHEDULE, status::pause);
     word(UserCommand.RESUME_SCHEDULE, status::resume);
     word(UserCommand.SHOW_READINESS, status::readiness);
+  }
+
+  private void standingDialogs(StandingDialog standing) {
+    word(UserCommand.LIST_STANDING, standing::list);
+    word(UserCommand.SHOW_STANDING, standing::show);
+    word(UserCommand.GRANT_STANDING, standing::show);
+    word(UserCommand.REQUEST_STANDING, standing::request);
+    word(UserCommand.REVOKE_STANDING, standing::typedRevoke);
+    dialog(RunButtons.SHOW_STANDING, standing::review, standing::granted);
+    dialog(
+        RunButtons.REVOKE_STANDING,
+        visit -> standing.askRevoke(visit, visit.request().value()),
+        standing::revoked);
   }
 
   private void incidentDialogs(OpeningDialog opening) {

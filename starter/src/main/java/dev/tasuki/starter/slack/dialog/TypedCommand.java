@@ -129,7 +129,23 @@ record TypedCommand(
         word.append(narrow(piece.group()));
       }
     }
+    if (!words.isEmpty() && words.getFirst().equalsIgnoreCase("standing")) {
+      return bounds(words);
+    }
     return !words.isEmpty() && words.getFirst().matches("(?i)start|plan") ? pairs(words) : words;
+  }
+
+  /** Reads {@code --allow name=bound} as {@code allow.name=bound}, so that it can be repeated. */
+  private static List<String> bounds(List<String> words) {
+    List<String> joined = new ArrayList<>();
+    for (String word : words) {
+      boolean bound =
+          !joined.isEmpty()
+              && joined.getLast().matches("(--|—|–)(allow|input)")
+              && word.contains("=");
+      joined.add(bound ? joined.removeLast() + "." + word : word);
+    }
+    return joined;
   }
 
   /** Reads {@code name = value}, and the command line's {@code -p name=value}. */

@@ -81,6 +81,15 @@ public final class SlackHelp {
               usage("schedules-resume", "schedules resume NAME REASON"),
               usage("schedules-readiness", "schedules readiness")),
           section(
+              "standing",
+              usage("standing", "standing"),
+              usage("standing-show", "standing show ID"),
+              usage(
+                  "standing-request",
+                  "standing request FROM --reason TEXT [--target TARGET] [--integration NAME] [--alert A,B] [--allow PARAMETER=BOUND] [--input NAME=BOUND] [--accept-loss A,B] [--most-objects N] [--per-day N] [--until 30d]"),
+              usage("standing-grant", "standing grant ID"),
+              usage("standing-revoke", "standing revoke ID [REASON]")),
+          section(
               "on-call",
               usage("on-call", "on-call"),
               usage(

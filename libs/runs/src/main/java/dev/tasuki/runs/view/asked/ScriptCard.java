@@ -99,7 +99,8 @@ public record ScriptCard(String title, List<Listing> listings) {
     return VisibleText.ofCode(String.join(" ", words));
   }
 
-  private static Listing listing(Text label, String text, Locale language) {
+  /** Spells out invisible characters, and says so in the label. */
+  public static Listing listing(Text label, String text, Locale language) {
     String visible = VisibleText.ofCode(text);
     return new Listing(
         (visible.equals(text) ? label : Text.of("asked.script.invisible", label)).in(language),

@@ -1,0 +1,4 @@
+package dev.tasuki.protocol.api;
+
+/** Revokes a standing approval, or declines or withdraws the request for one. */
+public record RevocationRequest(String reason) {}

@@ -1,0 +1,115 @@
+package dev.tasuki.starter.standing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.StandingRequest;
+import dev.tasuki.protocol.standing.ConfiguredStanding;
+import dev.tasuki.protocol.standing.StandingJudge;
+import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.runs.standing.ValueBound;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ResourceText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class TermsBuilderTest {
+  private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
+  @TempDir Path folder;
+  private String runbook = ResourceText.of(getClass(), "tidy.yaml");
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "target": "lab" | allows no standing approval for tidy
+          "target": "prod-b" | no schedule executes tidy
+          "parameters": {"day": "7"} | no parameter "day"; it has area, days
+          "inputs": {"script": "*"} | no change under a gate has the input "script"
+          "losses": ["all"] | "all" is not a kind of loss
+          "parameters": {"days": "9..4"} | "9..4" is not a bound
+          "parameters": {"area": "log*"} | "log*" is not a bound
+          "parameters": {"area": "1..5"} | area is not a number
+          "parameters": {"days": "3..99"} | 99
+          "parameters": {"days": "7,many"} | many
+          "mostObjects": 0 | the number of objects is 0
+          "usesPerDay": 101 | the number of runs in a day is 101
+          "until": "2026-12-31T00:00:00Z" | has passed
+          "alerts": "DiskFull" | needs both their integration and their names
+          "integration": "main", "alerts": "DiskFull" | no alert executes tidy
+          """)
+  void aRequestIsRefusedWithItsReason(String fields, String why) throws IOException {
+    TermsBuilder builder = builder(fields);
+    assertThatThrownBy(() -> builder.build(NOW))
+        .isInstanceOf(RunbookException.class)
+        .hasMessageContaining(why);
+  }
+
+  @Test
+  void aScriptThatCallsAnUnpinnedFileGetsNone() throws IOException {
+    runbook = runbook.replace("set -eu", "./prepare.sh");
+    TermsBuilder builder = builder("");
+    assertThatThrownBy(() -> builder.build(NOW))
+        .hasMessageContaining("prepare.sh, whose content no approval can bind");
+  }
+
+  @Test
+  void parametersWithoutABoundAreFixedAtTheValuesOfTheSchedule() throws IOException {
+    assertThat(builder("").build(NOW).parameters())
+        .isEqualTo(Map.of("area", ValueBound.parse("logs"), "days", ValueBound.parse("7")));
+  }
+
+  @Test
+  void approversReadTheScriptThatItHasNoUndoAndThatNoScheduleKeepsTheBounds() throws IOException {
+    TermsBuilder builder = builder("\"parameters\": {\"days\": \"10..20\"}");
+    TermsText text =
+        new TermsText(builder.judge().settings(), builder.build(NOW), Optional.of(builder.steps()));
+    assertThat(text.scripts()).singleElement().asString().contains("-delete");
+    assertThat(text.sections())
+        .map(it -> it.title() + ": " + it.lines().getFirst())
+        .anyMatch(
+            it -> it.matches(".*cannot be undone: Delete old files .*host=app-1.*script=#1.*"))
+        .anyMatch(it -> it.contains("It would cover no run"));
+  }
+
+  private TermsBuilder builder(String fields) throws IOException {
+    Path runbooks = Files.createDirectories(folder.resolve("runbooks"));
+    Files.writeString(runbooks.resolve("tidy.yaml"), runbook);
+    Path file =
+        Files.writeString(
+            folder.resolve("tasuki.yml"), ResourceText.of(getClass(), "settings.yml"));
+    var loaded = ConfigurationReader.read(file, new TreeMap<>());
+    ConfiguredStanding settings =
+        new ConfiguredStanding(
+            loaded.configuration().orElseThrow(() -> new AssertionError(loaded.problems())));
+    Library library = Library.load(List.of(runbooks), StandardCatalogue.get());
+    PinnedRunbook pinned =
+        library.find("tidy").orElseThrow(() -> new AssertionError(library.problems())).pin();
+    Map<String, Object> values =
+        new TreeMap<>(Json.tree(StandingRequest.unchanged("tidy", Optional.of("prod-a"))));
+    values.putAll(Json.tree(Json.read("{" + fields + "}", JsonNode.class)));
+    StandingRequest request = Json.convert(values, StandingRequest.class);
+    return new TermsBuilder(
+        new StandingJudge(settings, new Verifier(new TreeMap<>())),
+        new GatedSteps(pinned, settings.target(request.target().orElseThrow())),
+        request,
+        TermsBuilder.Defaults.NONE);
+  }
+}
