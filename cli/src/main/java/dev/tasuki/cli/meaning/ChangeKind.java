@@ -14,6 +14,7 @@ enum ChangeKind {
   BOUND(Text.of("meaning.kind.bound")),
   TRIGGER(Text.of("meaning.kind.trigger")),
   TARGET(Text.of("meaning.kind.target")),
+  STANDING(Text.of("meaning.kind.standing")),
   RUNBOOK(Text.of("meaning.kind.runbook")),
   SETTING(Text.of("meaning.kind.setting")),
   CHANGED(Text.of("meaning.kind.changed"));

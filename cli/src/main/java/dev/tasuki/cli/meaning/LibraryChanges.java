@@ -27,6 +27,9 @@ record LibraryChanges(Version before, Version after, Locale language) {
       Optional<CheckedRunbook> now = after.library().find(id);
       changes.addAll(presence(id, old, now));
       now.ifPresent(runbook -> changes.addAll(onEachTarget(old, runbook)));
+      if (old.isPresent() && now.isPresent()) {
+        changes.addAll(standing(old.get(), now.get()));
+      }
     }
     Set<String> replaced = new TreeSet<>(after.replacedIds());
     replaced.removeAll(before.replacedIds());
@@ -60,6 +63,27 @@ record LibraryChanges(Version before, Version after, Locale language) {
       findings.add(ChangeKind.RUNBOOK, "", Text.of("meaning.runbook.shipped-again"));
     }
     return findings.changes();
+  }
+
+  /** A standing approval binds the digest, which even a new title changes. */
+  private List<MeaningChange> standing(CheckedRunbook old, CheckedRunbook now) {
+    String id = now.definition().id();
+    List<String> targets =
+        after.configuration().stream()
+            .flatMap(it -> it.policy().standing().stream())
+            .filter(rule -> rule.runbooks().contains(id))
+            .flatMap(rule -> rule.targets().stream())
+            .distinct()
+            .filter(target -> !before.digest(old, target).equals(after.digest(now, target)))
+            .toList();
+    if (targets.isEmpty()) {
+      return List.of();
+    }
+    List<String> places =
+        targets.stream().filter(name -> !name.equals(Target.none().name())).toList();
+    return List.of(
+        new MeaningChange(
+            ChangeKind.STANDING, id, "", places, Text.of("meaning.standing"), List.of()));
   }
 
   /** A change that only the settings of some targets bring names those targets. */

@@ -4,6 +4,7 @@ import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.record.Target;
+import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.library.RunbookFiles;
 import dev.tasuki.runbook.library.ShippedFiles;
@@ -58,6 +59,15 @@ record Version(
         .flatMap(source -> YamlFile.read(source).mapping())
         .<Map<String, Object>>map(mapping -> Json.tree(YamlNode.toJson(mapping)))
         .orElse(Map.of());
+  }
+
+  /** Of the runbook as a starter with this version's tasuki.yml would pin it on the target. */
+  String digest(CheckedRunbook runbook, String target) {
+    TasukiConfiguration file = configuration.orElseThrow();
+    return runbook
+        .on(new TargetLookup(file).find(target).orElse(Target.none()))
+        .pin(file.language().getLanguage())
+        .digest();
   }
 
   List<Target> targets() {

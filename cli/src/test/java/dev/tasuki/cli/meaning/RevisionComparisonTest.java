@@ -92,6 +92,45 @@ final class RevisionComparisonTest {
                 assertThat(line).startsWith(words[0] + " " + words[1] + " ").contains(words[2]));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          scripts/prune.sh | -delete | -print | [prod-a, lab]
+          put-back.yaml | Open it? | Open it now? | [prod-a, lab]
+          inner.yaml | node: spare | node: main | [prod-a, lab]
+          tidy.yaml | title: Tidy up | title: Clean up | [prod-a, lab]
+          ../tasuki.yml | fewest: 2 | fewest: 5 | [prod-a]
+          """)
+  void anEditOfWhatIsPinnedNeedsANewStandingApproval(
+      String file, String from, String to, String targets) throws IOException {
+    allowStandingApprovals();
+    edit(file, from, to);
+    assertThat(changes())
+        .filteredOn(line -> line.startsWith("standing "))
+        .singleElement()
+        .asString()
+        .contains("tidy/", targets, "needs a new standing approval");
+  }
+
+  @Test
+  void aCommentNeedsNoNewStandingApproval() throws IOException {
+    allowStandingApprovals();
+    edit("tidy.yaml", "title: Tidy up", "# A comment.\ntitle: Tidy up");
+    edit("put-back.yaml", "steps:", "# A comment.\nsteps:");
+    edit("../tasuki.yml", "policy:", "# A comment.\npolicy:");
+    assertThat(diff("main").out).startsWith("No change in meaning");
+  }
+
+  private void allowStandingApprovals() throws IOException {
+    edit(
+        "../tasuki.yml",
+        "policy:",
+        "policy:\n  standing: [{ runbooks: [tidy], targets: [prod-a, lab] }]");
+    commit();
+  }
+
   @Test
   void layoutCommentsTitlesAndTheNamesOfFilesMeanNothing() throws IOException {
     edit("tidy.yaml", "title: Tidy up", "# A comment.\ntitle:   'Clean up'");
