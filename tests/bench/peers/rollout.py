@@ -100,7 +100,8 @@ def mishaps(options: Options) -> None:
             os.kill(worker_process(server), signal.SIGKILL)
         await_value("the last script", hosts[-1].record.exists)
         counts = {"done": len(hosts) - BROKEN, "failed": BROKEN, "unreachable": DEAD}
-        print(f"The dead hosts were reported {timed(partial(await_counts, server, run, counts)):.0f} s after the last script.")
+        late = timed(partial(await_counts, server, run, counts))
+        print(f"The dead hosts were reported {late:.0f} s after the last script.")
         print(f"The page of the held run took, in ms: {page_times(server, run)}")
         for marker in broken:
             marker.unlink()

@@ -33,6 +33,7 @@ import dev.tasuki.workflows.interpreter.holds.HeldSteps;
 import dev.tasuki.workflows.interpreter.locks.Locks;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
@@ -273,7 +274,7 @@ public final class Interpreter {
     if (run.memory.outcome.isEmpty()) {
       boolean open = run.memory.ending.isEmpty();
       boolean stayed = !run.memory.leaves() && run.memory.follows(RuleChange.LEAVING_IS_FINAL);
-      if (resting && event instanceof Event.TimerFired timer) {
+      if (resting && event instanceof Event.TimerFired timer && !timesPeople(timer)) {
         fired.add(timer);
       } else {
         take(event);
@@ -289,6 +290,16 @@ public final class Interpreter {
       countIdle();
     }
     return List.copyOf(run.orders);
+  }
+
+  /** Draining lasts as long as the slowest script, and an escalation cannot wait for that. */
+  private boolean timesPeople(Event.TimerFired timer) {
+    var pending = run.memory.pending.get(timer.id());
+    return pending != null
+        && run.memory.follows(RuleChange.REQUESTS_EXPIRE_WHILE_DRAINING)
+        && (pending.purpose() == Purpose.GATE_REMINDER
+            || pending.purpose() == Purpose.GATE_EXPIRES
+            || pending.purpose() == Purpose.FORM_EXPIRES);
   }
 
   private void take(Event event) {

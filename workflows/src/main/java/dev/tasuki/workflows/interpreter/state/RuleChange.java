@@ -136,7 +136,11 @@ public enum RuleChange {
    */
   ENDING_DROPS_IDLE_HOLDS(10),
   /** The gate of an unattended run first asks for a standing approval. */
-  STANDING_APPROVALS(10);
+  STANDING_APPROVALS(10),
+  /**
+   * Before, a request was not escalated, and did not expire, until the run had continued as new.
+   */
+  REQUESTS_EXPIRE_WHILE_DRAINING(10);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;
