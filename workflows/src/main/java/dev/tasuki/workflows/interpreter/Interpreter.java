@@ -134,6 +134,12 @@ public final class Interpreter {
     return run.memory;
   }
 
+  /** Whether the run began on 0.5.0 or earlier, whose retries and rollbacks have known faults. */
+  public boolean followsFaultyRules() {
+    return run.memory.started.isPresent()
+        && !run.memory.follows(RuleChange.NO_CHANGE_BESIDE_AN_UNKNOWN_OUTCOME);
+  }
+
   public Optional<Instant> alertResolved() {
     return run.memory.alertResolved;
   }

@@ -103,7 +103,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
             signatures,
             journal,
             lines,
-            started::noted,
+            view -> started.warned(started.noted(view)),
             inbox::add,
             this::heard));
   }

@@ -3,6 +3,7 @@ package dev.tasuki.workflows.run;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Mode;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.message.Text;
@@ -17,6 +18,7 @@ import io.temporal.workflow.WorkflowInfo;
 import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** A run that could begin, or why it could not. */
 sealed interface Started {
@@ -89,6 +91,20 @@ sealed interface Started {
     } catch (RunbookException e) {
       return new Refused(e.error(), CauseText.message(e));
     }
+  }
+
+  /** Warns of an open run that must replay under rules with known faults. For queries only. */
+  default RunView warned(RunView view) {
+    if (!(this instanceof Fine fine)
+        || view.state().ended()
+        || view.start().mode() != Mode.EXECUTE
+        || !fine.interpreter().followsFaultyRules()) {
+      return view;
+    }
+    return view.withNotes(
+        Stream.concat(
+                view.progress().noteTexts().stream(), Stream.of(Text.of("older-rules.warning")))
+            .toList());
   }
 
   /** The view with what is known of its messages to users. */

@@ -67,6 +67,12 @@ final class StoredStateIT {
       assertThat(Recovery.watching(sandbox).awaitEnd(recording.finishedRun()).state())
           .isEqualTo(RunState.DONE);
       assertThat(hanako.switches().toString()).contains(TeamRequests.FREEZE);
+      assertThat(
+              asking
+                  .await(askingRun, "asks", view -> !view.open().approvals().isEmpty())
+                  .progress()
+                  .notes())
+          .anyMatch(note -> note.startsWith("This run began on an earlier release"));
       asking.approve(askingRun);
       assertThat(
               asking
