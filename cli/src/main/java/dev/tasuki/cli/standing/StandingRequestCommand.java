@@ -51,7 +51,7 @@ final class StandingRequestCommand extends ServerCommand {
       names = "--allow",
       paramLabel = "PARAMETER=BOUND",
       description =
-          "The values that a parameter may have: a,b or 1..5 or *. Repeatable. Other parameters are fixed.")
+          "The values that a parameter may have: a,b or 1..5, or * for any. Repeatable. Other parameters are fixed.")
   List<String> parameters = new ArrayList<>();
 
   @Option(

@@ -340,6 +340,7 @@ class CallsForUsersTest {
           {"\"approved\":[]", "\"approved\":[\"aiko\"]"},
           {"\"differences\":[]", "\"differences\":[\"the instance is another one\"]"},
           {"\"confirm\":\"\"", "\"confirm\":\"prod-a\""},
+          {"\"revision\":1", "\"revision\":2"},
           {"uncordon", "none: It is gone."}
         }) {
       view = Views.replacing(view, pair[0], pair[1]);

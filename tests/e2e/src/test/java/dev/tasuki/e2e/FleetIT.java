@@ -9,12 +9,14 @@ import dev.tasuki.harness.ssh.SshHosts;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.Gestures;
 import dev.tasuki.slack.run.RunButtons;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.run.RunOutcome;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +64,13 @@ final class FleetIT {
       assertThat(web.read("/srv/updated").lines())
           .containsExactlyInAnyOrderElementsOf(names.subList(0, 7));
       assertThat(taro.show(run)).contains("1 skipped", "7 done", "skipped by taro: busy");
+      try (Frontend temporal = new Frontend(sandbox)) {
+        RunOutcome result =
+            temporal.client().newUntypedWorkflowStub(run).getResult(RunOutcome.class);
+        assertThat(result.lastView().map(RunView::changeCount))
+            .as("its page needs no replay")
+            .contains(7);
+      }
 
       String again =
           Pattern.compile("update-fleet:[\\w:-]+")
