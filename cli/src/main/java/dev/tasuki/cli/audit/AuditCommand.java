@@ -72,6 +72,7 @@ public final class AuditCommand extends JournalCommand {
           "bundle",
           "runbooks",
           "switches",
+          "standing",
           "outage",
           "dropped",
           "forged");
