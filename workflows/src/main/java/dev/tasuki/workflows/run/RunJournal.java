@@ -20,8 +20,8 @@ import io.temporal.workflow.unsafe.WorkflowUnsafe;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -39,7 +39,7 @@ final class RunJournal {
   private final Optional<Started.Fine> run;
 
   private final List<Function<RunEntries, JournalEntry>> due = new ArrayList<>();
-  private final SortedSet<String> seen = new TreeSet<>();
+  private final NavigableSet<String> seen = new TreeSet<>();
   private int evidenceSeen;
 
   /** An error, so that no handler takes it for a failure of the run. */
