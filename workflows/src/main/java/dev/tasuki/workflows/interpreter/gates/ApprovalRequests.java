@@ -271,8 +271,16 @@ final class ApprovalRequests {
   void cannotLook(Receivers.Returned call, CallFailure failure) {
     Node node = call.node();
     Node seen = run.tree.node(call.subject());
-    if (tests.isAhead(seen)) {
-      tests.fail(run.gate(node), seen, failure);
+    // A responder may have skipped the step since its preview began.
+    boolean ended =
+        approvals.hasEnded(seen)
+            || seen.outwards().stream().anyMatch(run.dropped::isSkippedBeforeItsTurn);
+    if (ended || tests.isAhead(seen)) {
+      run.gate(node).parts.removeIf(part -> part.path().equals(seen.path));
+      run.gate(node).awaited.remove(seen.path);
+      if (!ended) {
+        run.ends.fail(seen, failure);
+      }
       prepared(node);
       return;
     }

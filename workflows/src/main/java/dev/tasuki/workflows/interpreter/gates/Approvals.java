@@ -63,9 +63,9 @@ final class Approvals {
         .toList();
   }
 
-  /** Only its {@code finally} is left. A failed preview must not hold it, or a retry repeat it. */
-  private boolean hasEnded(Node node) {
-    return run.step(node).phase() instanceof StepPhase.Leaving
+  /** At most its {@code finally} is left. No failed preview may hold it, and no retry repeat it. */
+  boolean hasEnded(Node node) {
+    return (run.step(node).over() || run.step(node).phase() instanceof StepPhase.Leaving)
         && run.memory.follows(RuleChange.ENDED_CHANGE_IS_NOT_APPROVED_AGAIN);
   }
 

@@ -5,7 +5,6 @@ import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
-import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
@@ -23,13 +22,6 @@ record OptionalTests(Run run) {
   /** Whether it is an optional test that the run has not reached yet. */
   boolean isAhead(Node node) {
     return isOptional(node) && run.step(node).phase() instanceof StepPhase.Idle;
-  }
-
-  /** Fails a test that cannot be previewed, and takes it out of the approval request. */
-  void fail(GateMemory gate, Node test, CallFailure failure) {
-    gate.parts.removeIf(part -> part.path().equals(test.path));
-    gate.awaited.remove(test.path);
-    run.ends.fail(test, failure);
   }
 
   /** Skips the tests if they are the only reason that a containment would need approval. */

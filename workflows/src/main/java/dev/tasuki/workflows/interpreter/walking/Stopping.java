@@ -60,6 +60,9 @@ final class Stopping {
           step.holds.runsFirst().map(r -> cancel(run.tree.node(r))).orElse(true);
       case StepPhase.Entering _, StepPhase.Over _ -> true;
       case StepPhase.AtGate _ -> {
+        if (node.gatekeeper().filter(it -> run.gate(it).asking()).isPresent()) {
+          wakeOthersAtTheGate();
+        }
         node.gatekeeper().ifPresent(gates::close);
         // A step inside may be held because it blocked the preparation of the approval request.
         yield inside(node) && rested(step);
@@ -99,6 +102,12 @@ final class Stopping {
       case StepPhase.Leaving _ -> unwinder.cancelFinally(node);
       case StepPhase.Inside _ -> inside(node);
     };
+  }
+
+  /** A branch that this walk has already passed may wait at the same gate, and must ask again. */
+  private void wakeOthersAtTheGate() {
+    run.again |=
+        run.memory.ending.isEmpty() && run.memory.follows(RuleChange.CLOSED_GATE_ASKS_AGAIN);
   }
 
   private boolean guarding(Node node, StepMemory step) {
@@ -151,6 +160,9 @@ final class Stopping {
             : run.memory.ending.map(RunMemory.Ending::undo).orElse(true);
     if (!step.tries.unknown() || !changesFollow) {
       boolean failed = step.holds.current().filter(it -> it.kind() == Hold.Kind.STEP).isPresent();
+      if (step.holds.current().filter(it -> it.kind() == Hold.Kind.GATE).isPresent()) {
+        wakeOthersAtTheGate();
+      }
       step.holds.close();
       if (run.memory.ending.isEmpty()) {
         if (failed
