@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -52,9 +53,16 @@ final class UnattendedScriptsIT {
   private static SshHost web;
   private static Path runbooks;
 
-  private final StandingApi standing = new StandingApi(sandbox);
-  private final Recovery runs = Recovery.watching(sandbox);
-  private final SeenInSlack slack = new SeenInSlack(sandbox);
+  private StandingApi standing;
+  private Recovery runs;
+  private SeenInSlack slack;
+
+  @BeforeEach
+  void connect() {
+    standing = new StandingApi(sandbox);
+    runs = Recovery.watching(sandbox);
+    slack = new SeenInSlack(sandbox);
+  }
 
   @BeforeAll
   static void start() throws IOException {
