@@ -17,6 +17,7 @@ import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
 import dev.tasuki.workflows.interpreter.undo.Unwinder;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -65,7 +66,7 @@ final class Stopping {
         }
         node.gatekeeper().ifPresent(gates::close);
         // A step inside may be held because it blocked the preparation of the approval request.
-        yield inside(node) && rested(step);
+        yield inside(node) && blockersInside(node) && rested(step);
       }
       case StepPhase.AtForm _ -> {
         forms.stop(node);
@@ -102,6 +103,20 @@ final class Stopping {
       case StepPhase.Leaving _ -> unwinder.cancelFinally(node);
       case StepPhase.Inside _ -> inside(node);
     };
+  }
+
+  /** A step whose preview has failed may lie in an item or a group that has not begun. */
+  private boolean blockersInside(Node node) {
+    boolean stopped = true;
+    if (run.memory.follows(RuleChange.ENDING_DROPS_IDLE_HOLDS)) {
+      for (String path : List.copyOf(run.holds().keySet())) {
+        Node held = run.tree.node(path);
+        if (held != node && !held.aside() && held.outwards().contains(node)) {
+          stopped &= cancel(held);
+        }
+      }
+    }
+    return stopped;
   }
 
   /** A branch that this walk has already passed may wait at the same gate, and must ask again. */
