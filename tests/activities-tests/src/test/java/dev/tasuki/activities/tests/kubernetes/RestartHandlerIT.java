@@ -11,10 +11,14 @@ import dev.tasuki.catalogue.kubernetes.workload.Restart.Output;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.sandbox.recorded.RecordedStatus;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
+import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -43,6 +47,23 @@ class RestartHandlerIT {
 
   private List<String> deployed(int replicas) {
     shop.deployment("api", replicas);
+    return rolledOut(replicas);
+  }
+
+  /** The controller scales by the status of its ReplicaSets, which lags behind their pods. */
+  private List<String> rolledOut(int replicas) {
+    shop.await(
+        () -> {
+          Deployment read = shop.deployed("api").get();
+          DeploymentStatus status = read.getStatus();
+          return status != null
+              && read.getMetadata().getGeneration().equals(status.getObservedGeneration())
+              && Stream.of(
+                      status.getReplicas(),
+                      status.getUpdatedReplicas(),
+                      status.getAvailableReplicas())
+                  .allMatch(count -> Objects.equals(count, replicas));
+        });
     shop.awaitRunning(replicas);
     return live();
   }
@@ -173,16 +194,11 @@ class RestartHandlerIT {
 
   @Test
   void aRollbackWhoseFreshPodCrashesIsHeldBackAndItsUndoRestoresEverything() {
-    List<String> first = deployed(4);
+    var _ = deployed(4);
     shop.edit(
         shop.deployed("api"),
         it -> it.getSpec().getTemplate().getSpec().getContainers().getFirst().setImage("newer"));
-    shop.await(
-        () ->
-            shop.pods().size() == 4
-                && live().size() == 4
-                && live().stream().noneMatch(first::contains));
-    List<String> old = live();
+    List<String> old = rolledOut(4);
     DeploymentSpec before = shop.deployed("api").get().getSpec();
     Map<String, String> undo = Map.of("kind", "Deployment", "op", "undo");
     HandlersOnCluster handlers = shop.onCluster().handlersOf(Rollout.CONTRACT, undo);
