@@ -115,7 +115,8 @@ record CallVerifier(Credentials credentials, Journal journal, FailureMapper fail
     return switch (phase) {
       case RELEASE -> ContractUse.STOP;
       case FOLLOW -> stopping ? ContractUse.STOP : ContractUse.FOLLOW;
-      case ACT, LOOK, IDENTIFY, RESET_CHECK, PROBE, RESERVE, CLEAN_UP -> ContractUse.CALL;
+      case CLEAN_UP -> stopping ? ContractUse.STOP : ContractUse.CALL;
+      case ACT, LOOK, IDENTIFY, RESET_CHECK, PROBE, RESERVE -> ContractUse.CALL;
     };
   }
 }

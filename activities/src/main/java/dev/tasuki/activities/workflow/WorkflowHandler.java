@@ -1,5 +1,6 @@
 package dev.tasuki.activities.workflow;
 
+import dev.tasuki.activities.dispatch.CleaningHandler;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.DetachedHandler;
 import dev.tasuki.attempt.ActionCall;
@@ -31,7 +32,8 @@ import java.util.concurrent.Semaphore;
  * a change takes the next number only after its run has recorded the end of the last. Until then,
  * every start has the same workflow id, whose duplicates Temporal rejects.
  */
-public final class WorkflowHandler implements DetachedHandler<DeclaredInput, Object> {
+public final class WorkflowHandler
+    implements DetachedHandler<DeclaredInput, Object>, CleaningHandler<DeclaredInput> {
   private static final Duration WATCH = Duration.ofMinutes(1);
   private static final Duration LAST_WATCH = Duration.ofSeconds(20);
 
@@ -192,12 +194,25 @@ public final class WorkflowHandler implements DetachedHandler<DeclaredInput, Obj
   /** Removes nothing, because the closed workflow is what makes Temporal reject a duplicate. */
   @Override
   public boolean release(DeclaredInput input, Attempt attempt) {
-    if (execution(attempt).stage() == Execution.Stage.STOPPING
-        && watch(WorkflowReservation.of(attempt.call()), attempt, LAST_WATCH)
-            instanceof ExecutionReport.Running) {
-      throw new RunbookException(RunbookError.SCRIPT_RUNNING, Text.of("execution.ignores-stop"));
+    if (execution(attempt).stage() == Execution.Stage.STOPPING) {
+      stop(WorkflowReservation.of(attempt.call()), attempt);
     }
     return true;
+  }
+
+  /** Cancels the step's own workflow that a reset has made the run forget. */
+  @Override
+  public void cleanUp(DeclaredInput input, Attempt attempt) {
+    last(first(attempt), 0)
+        .map(Found::reservation)
+        .filter(it -> it.firstRunId().isPresent())
+        .ifPresent(it -> stop(it, attempt));
+  }
+
+  private void stop(WorkflowReservation reservation, Attempt attempt) {
+    if (watch(reservation, attempt, LAST_WATCH) instanceof ExecutionReport.Running) {
+      throw new RunbookException(RunbookError.SCRIPT_RUNNING, Text.of("execution.ignores-stop"));
+    }
   }
 
   /**

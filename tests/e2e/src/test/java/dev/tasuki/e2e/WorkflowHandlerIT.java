@@ -185,6 +185,10 @@ final class WorkflowHandlerIT {
       return handler().follow(new DeclaredInput(input), this);
     }
 
+    void cleanUp() {
+      handler().cleanUp(new DeclaredInput(input), this);
+    }
+
     ProbeAnswer probeAfterReset() {
       group = ActionCall.ANY_GROUP;
       previous = Optional.empty();
@@ -334,6 +338,18 @@ final class WorkflowHandlerIT {
   }
 
   @Test
+  void aCleanupCancelsTheWorkflowThatTheRunHasForgotten() {
+    Trial step = started();
+    step.reservation = Optional.empty();
+    step.stage = Stage.STOPPING;
+
+    assertThatThrownBy(step::cleanUp).hasMessageContaining("asked to stop, but has not ended");
+    assertThat(step.team.complete(MOVED))
+        .anyMatch(HistoryEvent::hasWorkflowExecutionCancelRequestedEventAttributes);
+    step.cleanUp();
+  }
+
+  @Test
   void eachPollOfAReadIsANewWorkflow() {
     Trial step = new Trial("namespace: team, risk: read, result: int");
     for (String value : List.of("1", "2")) {
@@ -350,6 +366,7 @@ final class WorkflowHandlerIT {
     step.start().stage = Stage.STOPPING;
     step.reports(ExecutionReport.Lost.class, "nothing shows that this step started it");
     assertThatThrownBy(step::reserve).hasMessageContaining("another workflow is running");
+    step.cleanUp();
     assertThat(step.team.complete(MOVED))
         .noneMatch(HistoryEvent::hasWorkflowExecutionCancelRequestedEventAttributes);
     assertThat(step.probeAfterReset()).isInstanceOf(ProbeAnswer.CannotTell.class);

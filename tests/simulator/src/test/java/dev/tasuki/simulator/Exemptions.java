@@ -46,9 +46,7 @@ record Exemptions(Scene scene, SimulatedTemporal temporal) {
     return effect.request.byHand() && wasSetBackSince(effect.began);
   }
 
-  /**
-   * "A run that is terminated or reset asks for no cleanup", and its script "can outlive its step".
-   */
+  /** A run stops a forgotten script only "if the run has come back to that step". */
   boolean mayOutliveItsLimits(Effect effect) {
     return wasSetBackSince(effect.request.sent());
   }

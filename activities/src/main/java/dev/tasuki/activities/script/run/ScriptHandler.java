@@ -170,7 +170,15 @@ public final class ScriptHandler<I extends Record & ScriptInput>
   @Override
   public void cleanUp(I input, Attempt attempt) {
     try (ScriptSession session = new ScriptSession(services, input, attempt)) {
-      session.place.abandon(ScriptNames.of(attempt.call(), execution(attempt)));
+      if (!execution(attempt).equals(Execution.FORGOTTEN)) {
+        session.place.abandon(ScriptNames.of(attempt.call(), execution(attempt)));
+        return;
+      }
+      for (ScriptHandle earlier : session.leftovers()) {
+        if (!session.place.stop(earlier.reservation())) {
+          throw notStopped(earlier);
+        }
+      }
     }
   }
 

@@ -23,6 +23,10 @@ public record Execution(
     Stage stage,
     boolean started,
     Optional<Reserved> previous) {
+  /** Asks a cleanup to stop every execution of the step, since the run has lost track of them. */
+  public static final Execution FORGOTTEN =
+      new Execution(0, Optional.empty(), Duration.ZERO, Stage.STOPPING, true, Optional.empty());
+
   /**
    * The answer of a reservation.
    *

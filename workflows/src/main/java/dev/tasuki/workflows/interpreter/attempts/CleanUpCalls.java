@@ -3,6 +3,7 @@ package dev.tasuki.workflows.interpreter.attempts;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ActionPhase;
+import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.LeftOpen;
 import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.runs.view.StepState;
@@ -76,6 +77,26 @@ final class CleanUpCalls {
     closed(key(call));
   }
 
+  /** An execution of this script or workflow may be running, although the run has no record. */
+  void suspectEarlierExecution(Node node) {
+    if (run.memory.follows(RuleChange.NOTHING_IS_LEFT_OPEN)
+        && run.tree.detached(node)
+        && run.tree.changes(node)) {
+      remember(
+          node,
+          run.calls.of(node, run.step(node)).about(Execution.FORGOTTEN),
+          new LeftOpen(
+              LeftOpen.Kind.WORK, "", Text.of("left-open.execution", run.templates.label(node))));
+    }
+  }
+
+  /** A worker has looked at the step's place, and found none that runs unattended. */
+  void ruleOutEarlierExecution(Node node) {
+    if (run.tree.detached(node)) {
+      succeeded(node);
+    }
+  }
+
   private void remember(Node node, ActionCall call, LeftOpen open) {
     run.memory.cleanUps.put(
         key(call), new CleanUpMemory(node.action().action(), call, open, Stage.NONE));
@@ -86,6 +107,7 @@ final class CleanUpCalls {
     return call.step()
         + " "
         + call.execution()
+            .filter(it -> !it.equals(Execution.FORGOTTEN))
             .map(it -> call.group() + "-" + it.number() + call.cleared())
             .orElseGet(() -> Json.digest(call.input()));
   }

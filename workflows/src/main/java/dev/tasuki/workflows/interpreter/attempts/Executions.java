@@ -55,6 +55,7 @@ final class Executions {
   void reserved(Node node, Execution.Reserved reservation) {
     StepMemory step = run.step(node);
     cleanUps.reserved(calls.call(node, Execution.Stage.OPEN));
+    cleanUps.ruleOutEarlierExecution(node);
     step.detached.reserved(reservation);
     if (run.ends.stopping(node)) {
       calls.release(node, Execution.Stage.OPEN);
@@ -82,6 +83,7 @@ final class Executions {
     run.step(node).detached.release();
     if (failure.code() == RunbookError.SCRIPT_RUNNING) {
       run.step(node).tries.act();
+      cleanUps.suspectEarlierExecution(node);
       run.ends.askWhatHappened(node, failure.message());
     } else {
       neverBegan(node, failure);

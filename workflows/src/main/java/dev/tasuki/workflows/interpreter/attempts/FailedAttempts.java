@@ -100,7 +100,10 @@ final class FailedAttempts {
     if (!untouched) {
       step.tries.act();
     }
-    failure.reset().ifPresent(reset -> resets.seen(node, reset));
+    if (failure.reset().isPresent()) {
+      resets.seen(node, failure.reset().get());
+      new CleanUpCalls(run).suspectEarlierExecution(node);
+    }
     if (failure.unknown()) {
       boolean reset = failure.reset().isPresent();
       step.loseAttempt(

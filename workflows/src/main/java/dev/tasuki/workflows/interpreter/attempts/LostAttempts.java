@@ -205,7 +205,10 @@ final class LostAttempts {
   void probed(Node node, ProbeAnswer answer) {
     switch (answer) {
       case ProbeAnswer.Happened happened -> results.answered(node, happened.answer());
-      case ProbeAnswer.DidNotHappen did -> didNotHappen(node, did.becauseText());
+      case ProbeAnswer.DidNotHappen did -> {
+        new CleanUpCalls(run).ruleOutEarlierExecution(node);
+        didNotHappen(node, did.becauseText());
+      }
       case ProbeAnswer.CannotTell cannot -> askWhatHappened(node, cannot.becauseText());
     }
   }
