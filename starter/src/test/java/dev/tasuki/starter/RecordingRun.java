@@ -75,7 +75,7 @@ public final class RecordingRun implements DynamicWorkflow {
 
     @Override
     public Rerun failedItems() {
-      return new Rerun(view().id(), List.of(), List.of(), List.of(), 0, 0);
+      return new Rerun(view().id(), new TreeMap<>(), List.of(), List.of(), 0, List.of());
     }
 
     @Override

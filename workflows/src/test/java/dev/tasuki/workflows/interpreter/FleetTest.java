@@ -227,6 +227,16 @@ final class FleetTest {
   }
 
   @Test
+  void aRetryOfAllSaysThatItLeavesOutToleratedItems() {
+    World world = reporting(fleet(6, 6, "", "1"), FAILED, FAILED, FAILED);
+
+    assertThat(folded(world).open().held().getFirst().previews())
+        .extracting(WayPreview::says)
+        .anyMatch(
+            it -> it.contains("2 items") && it.contains("1 item whose failure was tolerated"));
+  }
+
+  @Test
   void aHostThatWasNeverReachedIsReportedAsUnchangedWithinAMinute() {
     World world = World.of(fleet(6, 1, "", ""));
     IntStream.range(0, 20)

@@ -9,8 +9,6 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** The items of loops, which a gate around a loop may need before the loop is entered. */
 public final class LoopItems {
@@ -60,18 +58,30 @@ public final class LoopItems {
     }
   }
 
-  /**
-   * Every loop over a failed item is limited, or one might stop hosts that the next would not
-   * start.
-   */
   private static List<Object> failedOf(Run run, Node loop, List<Object> all, Rerun rerun) {
-    Set<String> keys = new TreeSet<>(rerun.items());
-    List<Object> failed = all.stream().filter(item -> keys.contains(Rerun.key(item))).toList();
-    if (failed.isEmpty() && rerun.loops().contains(nameInRerun(run, loop))) {
+    String name = nameInRerun(run, loop);
+    if (rerun.loops().containsKey(name) && !rerun.limits(all)) {
       throw new RunbookException(
           RunbookError.VALUE_OUT_OF_BOUNDS, Text.of("rerun.items-gone", rerun.of()));
     }
-    return failed.isEmpty() ? all : failed;
+    return rerun.select(valuesAround(run, loop), all);
+  }
+
+  /** An item in its stored form. */
+  public static Object value(Run run, Node item) {
+    return run.step(item.around().orElseThrow()).loop.items().orElseThrow().get(item.part);
+  }
+
+  /** The values of the items that enclose a loop, the outermost last. */
+  public static List<Object> valuesAround(Run run, Node loop) {
+    return loop.items().stream().map(item -> value(run, item)).toList();
+  }
+
+  /** Whether this step may have changed something, by itself or as a child run. */
+  public static boolean hasRun(Run run, Node node) {
+    return node.step instanceof Step.Run
+        ? run.step(node).calls.total() > 0
+        : run.tree.changes(node) && run.step(node).mayHaveChanged();
   }
 
   /** As in {@link Rerun#loops}. */

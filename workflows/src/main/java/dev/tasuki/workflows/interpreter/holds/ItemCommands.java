@@ -9,6 +9,7 @@ import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.attempts.Attempts;
+import dev.tasuki.workflows.interpreter.context.LoopItems;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.state.Hold;
@@ -133,7 +134,19 @@ record ItemCommands(Run run, Attempts attempts, Retries retries) {
             ? Text.of("items.retry.nothing-ran", failed.size())
             : Text.of("items.retry.repeats", failed.size(), again.size(), list(again));
     long others = held().filter(it -> it.inside(outermostLoop(node)) && !mayBeRetried(it)).count();
-    return others == 0 ? repeats : Text.join(" ", repeats, Text.of("items.retry.others", others));
+    int tolerated =
+        outermostLoop(node).withInner().stream()
+            .filter(it -> it.step instanceof Step.Loop)
+            .mapToInt(it -> run.step(it).loop.tolerated())
+            .sum();
+    List<Text> said = new ArrayList<>(List.of(repeats));
+    if (others > 0) {
+      said.add(Text.of("items.retry.others", others));
+    }
+    if (tolerated > 0) {
+      said.add(Text.of("items.retry.tolerated", tolerated));
+    }
+    return said.size() == 1 ? repeats : Text.join(" ", said);
   }
 
   Text retry(Node node) {
@@ -165,9 +178,7 @@ record ItemCommands(Run run, Attempts attempts, Retries retries) {
   }
 
   private boolean hasRun(Node node) {
-    return node.step instanceof Step.Run
-        ? run.step(node).calls.total() > 0
-        : run.tree.changes(node) && run.step(node).mayHaveChanged();
+    return LoopItems.hasRun(run, node);
   }
 
   private Text withResult(Node node) {

@@ -154,7 +154,7 @@ final class CoveredItems {
   CoveredLoop summary(Optional<Node> only) {
     Step.Loop written = (Step.Loop) loop.step;
     List<List<Node>> shown = only.map(item -> List.of(List.of(item))).orElseGet(this::shownGroups);
-    Text earlier = run.start.body().rerun().map(Rerun::inWords).orElse(Text.EMPTY);
+    Text earlier = run.start.body().rerun().map(this::inRerun).orElse(Text.EMPTY);
     return new CoveredLoop(
         loop.path,
         values.size(),
@@ -170,6 +170,21 @@ final class CoveredItems {
         only.isPresent() ? 0 : values.size() - shown.stream().mapToInt(List::size).sum(),
         earlier.english(),
         earlier);
+  }
+
+  /** Says which items of an earlier run the loop takes, and what has already run on them. */
+  private Text inRerun(Rerun rerun) {
+    if (!loop.items().isEmpty()) {
+      return rerun.inWords();
+    }
+    List<Object> items = run.step(loop).loop.items().orElseThrow();
+    if (!rerun.limits(items)) {
+      return Text.of("rerun.whole-loop", run.templates.label(loop), rerun.of());
+    }
+    int gone = rerun.missing(LoopItems.nameInRerun(run, loop), items);
+    return gone == 0
+        ? rerun.inWords()
+        : Text.join(" ", rerun.inWords(), Text.of("rerun.some-gone", gone));
   }
 
   boolean covers(Node item) {

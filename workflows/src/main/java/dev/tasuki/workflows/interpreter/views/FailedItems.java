@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.interpreter.views;
 
+import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.signed.Rerun;
 import dev.tasuki.runs.view.loop.ItemState;
 import dev.tasuki.workflows.interpreter.context.LoopItems;
@@ -7,7 +8,9 @@ import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Finds the items on which a run can be run again. */
@@ -16,43 +19,70 @@ record FailedItems(Run run) {
 
   Rerun find() {
     ItemStates states = new ItemStates(run);
-    SortedSet<String> loops = new TreeSet<>();
-    SortedSet<String> failed = new TreeSet<>();
+    List<Node> outermost =
+        run.tree.body().stream().filter(it -> it.item() && it.items().size() == 1).toList();
     SortedSet<String> unknown = new TreeSet<>();
-    List<String> ran = new ArrayList<>();
-    for (Node item : run.tree.body().stream().filter(Node::item).toList()) {
+    outermost.stream()
+        .filter(it -> states.of(it).state() == ItemState.UNKNOWN)
+        .forEach(it -> unknown.add(key(it)));
+    SortedMap<String, List<String>> loops = new TreeMap<>();
+    SortedSet<String> keys = new TreeSet<>();
+    for (Node item : outermost) {
       ItemState state = states.of(item).state();
-      boolean outermost = item.items().size() == 1;
-      if (state == ItemState.UNKNOWN) {
-        unknown.add(key(item));
-      } else if (state.isFailure() || state == ItemState.SKIPPED) {
-        failed.add(key(item));
-        if (outermost) {
-          loops.add(LoopItems.nameInRerun(run, item.around().orElseThrow()));
-        }
+      if ((state.isFailure() || state == ItemState.SKIPPED) && !unknown.contains(key(item))) {
+        loops
+            .computeIfAbsent(LoopItems.nameInRerun(run, loopOf(item)), _ -> new ArrayList<>())
+            .add(key(item));
         item.withInner().stream()
-            .filter(
-                it ->
-                    run.tree.changes(it)
-                        && it.items().getFirst() == item
-                        && run.step(it).mayHaveChanged())
-            .forEach(
-                it ->
-                    ran.add(run.templates.nameOrPath(item) + ": " + run.templates.shortLabel(it)));
+            .filter(it -> it.item() && states.of(it).state() != ItemState.DONE)
+            .forEach(it -> keys.addAll(keys(it)));
       }
     }
-    failed.removeAll(unknown);
+    String id = run.reference.workflowId();
+    Rerun taken = new Rerun(id, loops, List.copyOf(keys), List.of(), 0, List.copyOf(unknown));
+    List<String> ran = new ArrayList<>();
+    outermost.stream()
+        .filter(it -> keys.contains(key(it)) && !unknown.contains(key(it)))
+        .forEach(it -> addRepeated(it, taken, ran));
     return new Rerun(
-        run.reference.workflowId(),
-        List.copyOf(loops),
-        List.copyOf(failed),
+        id,
+        loops,
+        taken.items(),
         ran.subList(0, Math.min(ran.size(), NAMED)),
         ran.size(),
-        unknown.size());
+        taken.unknown());
+  }
+
+  /** Names the changes that have run inside this step, and that the new run would make again. */
+  private void addRepeated(Node node, Rerun rerun, List<String> ran) {
+    if (LoopItems.hasRun(run, node)) {
+      ran.add(
+          run.templates.nameOrPath(node.items().getFirst())
+              + ": "
+              + run.templates.shortLabel(node));
+    }
+    List<Node> inside = node.children;
+    if (node.step instanceof Step.Loop) {
+      List<Object> taken =
+          rerun.select(
+              LoopItems.valuesAround(run, node), run.step(node).loop.items().orElse(List.of()));
+      inside = inside.stream().filter(it -> taken.contains(LoopItems.value(run, it))).toList();
+    }
+    inside.forEach(it -> addRepeated(it, rerun, ran));
+  }
+
+  private List<String> keys(Node item) {
+    List<Object> around = LoopItems.valuesAround(run, loopOf(item));
+    return around.isEmpty()
+        ? List.of(key(item))
+        : List.of(key(item), Rerun.key(around, LoopItems.value(run, item)));
   }
 
   private String key(Node item) {
-    return Rerun.key(
-        run.step(item.around().orElseThrow()).loop.items().orElseThrow().get(item.part));
+    return Rerun.key(LoopItems.value(run, item));
+  }
+
+  private static Node loopOf(Node item) {
+    return item.around().orElseThrow();
   }
 }
