@@ -22,7 +22,7 @@ COMMENTS = "".join(
     f"# Line {number:03} explains what this script does, as the comments of a long one do.\n" for number in range(270)
 )
 UNLESS_BROKEN = f'{OWN_RECORD}\n[ ! -e "$record.broken" ] || {{ echo "the disk is full" >&2; exit 3; }}\n'
-SCRIPT = f'{COMMENTS}{UNLESS_BROKEN}echo ran >>"$record"\necho updated\n'
+SCRIPT = f'{COMMENTS}{UNLESS_BROKEN}echo ran >>"${{record}}"\necho updated\n'
 UNDO = {"runner": "fleet", "host": "${input.host}", "script": f'{UNLESS_BROKEN}echo undone >>"$record"'}
 
 

@@ -6,10 +6,8 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.http.HttpRequest;
-import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.protocol.activity.SharedCall;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.protocol.approval.GateRequest;
@@ -19,6 +17,7 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.script.WrittenScript;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.StartRecord;
@@ -134,11 +133,11 @@ public final class Trust implements Credentials {
         .flatMap(outline -> outline.placedSteps().stream())
         .flatMap(
             placed ->
-                placed.step() instanceof Step.Action action && ScriptRules.applyTo(action.action())
-                    ? SharedCall.CODE.stream().map(name -> action.with().get(name))
+                placed.step() instanceof Step.Action action
+                    ? WrittenScript.of(action.action(), action.with()).stream()
                     : Stream.empty())
-        .filter(value -> value instanceof String text && Json.digestOfText(text).equals(digest))
-        .map(String.class::cast)
+        .flatMap(code -> Stream.concat(Stream.of(code.script()), code.probe().stream()))
+        .filter(text -> Json.digestOfText(text).equals(digest))
         .findFirst()
         .orElseGet(() -> Credentials.super.code(call, digest, caller));
   }

@@ -1,10 +1,16 @@
 package dev.tasuki.activities.trust;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.check.RunbookChecker;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.yaml.SourceText;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +20,11 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class WrittenScriptInputsTest {
-  private static final Step.Action STEP =
-      (Step.Action)
-          RunbookChecker.check(
-                  new SourceText(
-                      "a.yaml",
-                      """
+  private static final PinnedRunbook RUNBOOK =
+      RunbookChecker.check(
+              new SourceText(
+                  "a.yaml",
+                  """
       runbook: sample
       title: A sample
       category: sample
@@ -30,14 +35,12 @@ class WrittenScriptInputsTest {
         - action: script.read
           with: { runner: a, script: "ls ${DIR}", env: { DIR: "${params.dir}", MODE: safe } }
       """),
-                  StandardCatalogue.get())
-              .runbook()
-              .orElseThrow()
-              .definition()
-              .body()
-              .getFirst()
-              .steps()
-              .getFirst();
+              StandardCatalogue.get())
+          .runbook()
+          .orElseThrow()
+          .pin();
+  private static final Step.Action STEP =
+      (Step.Action) RUNBOOK.definition().body().getFirst().steps().getFirst();
 
   private static Optional<String> refused(String name, Object value) {
     SortedMap<String, Object> input =
@@ -46,6 +49,21 @@ class WrittenScriptInputsTest {
                 "runner", "a", "script", "ls ${DIR}", "env", Map.of("DIR", "/a", "MODE", "safe")));
     input.put(name, value);
     return WrittenInputs.firstMismatch(STEP, input, new ChangedBy(List.of()));
+  }
+
+  @Test
+  void aSharedCallFindsAScriptWithBracesByTheDigestOfWhatWillRun() {
+    Forgery run = new Forgery();
+    run.runbook = RUNBOOK;
+    run.start = Forgery.start(Forgery.RUN, RUNBOOK, Mode.EXECUTE);
+    run.signed = Forgery.KEYS.signer().sign(run.start);
+    Trust trust = run.begun().trust(Forgery.NOW);
+    ActionCall call = run.call(Optional.empty());
+
+    assertThat(trust.code(call, Json.digestOfText("ls ${DIR}"), run.caller()))
+        .isEqualTo("ls ${DIR}");
+    assertThatThrownBy(() -> trust.code(call, Json.digestOfText("ls $${DIR}"), run.caller()))
+        .isInstanceOf(RunbookException.class);
   }
 
   @Test

@@ -18,5 +18,5 @@ steps:
           env: { NAME: "${host}" }
           script: |
             [ ! -e "/srv/$NAME.broken" ] || { echo "the disk is full" >&2; exit 3; }
-            echo "$NAME" >>/srv/updated
+            echo "${NAME}" >>/srv/updated
         undo: { none: The line stays. }
