@@ -6,17 +6,22 @@ import dev.tasuki.cli.Output;
 import dev.tasuki.runs.view.LoopText;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.loop.ItemSelection;
+import dev.tasuki.runs.view.loop.ItemState;
 import dev.tasuki.runs.view.loop.LoopItem;
 import dev.tasuki.runs.view.loop.LoopView;
 import dev.tasuki.values.json.Json;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(name = "show", description = "Shows a run's state, its changes and what to do next.")
 public final class ShowCommand extends OneRunCommand {
+  private static final int MOST_REREADS = 2;
 
   @Option(names = "--watch", description = "Shows every update until the run ends.")
   boolean watch;
@@ -59,13 +64,15 @@ public final class ShowCommand extends OneRunCommand {
   private void listItems() {
     Api api = api();
     SequencedMap<String, LoopItem> found = new LinkedHashMap<>();
-    RunView view;
-    int number = 0;
-    do {
-      view = page(api, ItemSelection.read(item, state, ++number)).view();
-      view.loops().forEach(loop -> loop.items().forEach(it -> found.put(it.path(), it)));
-    } while (view.loops().stream().anyMatch(LoopView::more));
-    List<LoopItem> all = List.copyOf(found.values());
+    RunView view = readPages(api, found);
+    for (int again = 0; again < MOST_REREADS && missing(view, found) > 0; again++) {
+      view = readPages(api, found);
+    }
+    if (missing(view, found) > 0) {
+      terminal().complain(text("cli.items.moved", missing(view, found)));
+    }
+    List<LoopItem> all =
+        found.values().stream().sorted(Comparator.comparing(LoopItem::state)).toList();
     if (output == Output.json) {
       terminal().print(Json.write(all) + "\n");
     } else {
@@ -75,5 +82,23 @@ public final class ShowCommand extends OneRunCommand {
               : new LoopText(terminal().runStyle(false)).items(view, all);
       terminal().print(String.join("\n", lines) + "\n");
     }
+  }
+
+  /** Adds the items of every page, and returns the last page. */
+  private RunView readPages(Api api, Map<String, LoopItem> found) {
+    RunView view;
+    int number = 0;
+    do {
+      view = page(api, ItemSelection.read(item, state, ++number)).view();
+      view.loops().forEach(loop -> loop.items().forEach(it -> found.put(it.path(), it)));
+    } while (view.loops().stream().anyMatch(LoopView::more));
+    return view;
+  }
+
+  /** Pages are sorted by state, so an item that begins can move to one that was read already. */
+  private int missing(RunView view, Map<String, LoopItem> found) {
+    Optional<ItemState> only = ItemState.ofWord(state);
+    return view.loops().stream().mapToInt(it -> only.map(it::count).orElse(it.total())).sum()
+        - found.size();
   }
 }
