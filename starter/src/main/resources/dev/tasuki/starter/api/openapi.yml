@@ -1304,6 +1304,7 @@ components:
               others: { type: integer }
               earlier: { type: string }
               earlierText: { $ref: "#/components/schemas/Text" }
+              uncounted: { type: array, items: { type: string } }
         window:
           type: object
           properties:

@@ -3,6 +3,7 @@ package dev.tasuki.workflows.interpreter;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.gate;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.head;
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.onFailure;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.with;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.withScripts;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,6 +43,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -127,6 +129,24 @@ final class FleetTest {
             "Order: 3 waves (1, 15, 14), up to 10 at a time",
             "Stops: after 13 failed items; it goes on past the first 3 without asking",
             "Valid for: 23h, unless the run stands still for 1h");
+  }
+
+  @Test
+  void aRequestNamesTheStepsWhoseFailuresNeverStopTheLoop() {
+    Step optional = onFailure(action("next", "uncordon"), OnFailure.CONTINUE);
+
+    assertThat(rows(folded(World.of(fleet(6, 1, "", "", optional)).go())))
+        .contains(
+            "Stops: after the first failed item; a failure of these steps never stops it: next");
+  }
+
+  @Test
+  void anInputDoesNotHideAVariableOfTheSameName() {
+    Map<String, String> env = Map.of("identity", "${host == 'h2' ? 'odd' : 'usual'}");
+    Step step = with(with(action("next", SCRIPT), "identity", "deploy"), "env", new TreeMap<>(env));
+
+    assertThat(rows(folded(World.of(fleet(6, 1, "", "", step)).go())))
+        .anyMatch(it -> it.contains("h2: identity=odd"));
   }
 
   @Test

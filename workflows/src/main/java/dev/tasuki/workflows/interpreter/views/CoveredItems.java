@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.interpreter.views;
 
 import dev.tasuki.catalogue.script.ScriptRules;
+import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.signed.Rerun;
 import dev.tasuki.runs.view.loop.CoveredLoop;
@@ -89,7 +90,7 @@ final class CoveredItems {
     shown.forEach(
         (name, value) -> {
           if (value instanceof Map<?, ?> parts) {
-            parts.forEach((part, one) -> own.put(step + " " + part, written(one)));
+            parts.forEach((part, one) -> own.put(step + "/" + name + " " + part, written(one)));
           } else {
             own.put(step + " " + name, written(value));
           }
@@ -162,6 +163,7 @@ final class CoveredItems {
         written.atMost(),
         written.stopAfter(),
         written.tolerated(loop.children.size()),
+        uncounted(),
         shown.stream()
             .map(
                 group ->
@@ -170,6 +172,18 @@ final class CoveredItems {
         only.isPresent() ? 0 : values.size() - shown.stream().mapToInt(List::size).sum(),
         earlier.english(),
         earlier);
+  }
+
+  private List<String> uncounted() {
+    return loop.withInner().stream()
+        .filter(it -> it.step.head().onFailure() == OnFailure.CONTINUE)
+        .filter(
+            it ->
+                it.step instanceof Step.Run
+                    || (run.tree.approvable(it) && !run.facts(it).onlyNotifies()))
+        .map(it -> it.step.name())
+        .distinct()
+        .toList();
   }
 
   /** Says which items of an earlier run the loop takes, and what has already run on them. */

@@ -91,8 +91,12 @@ record LoopRows(OpenApproval request, Locale language) {
   }
 
   private static Text stops(CoveredLoop loop) {
-    return loop.tolerate() == 0
-        ? Text.of("asked.items.stops", loop.stopAfter())
-        : Text.of("asked.items.tolerates", loop.tolerate() + loop.stopAfter(), loop.tolerate());
+    Text stops =
+        loop.tolerate() == 0
+            ? Text.of("asked.items.stops", loop.stopAfter())
+            : Text.of("asked.items.tolerates", loop.tolerate() + loop.stopAfter(), loop.tolerate());
+    return loop.uncounted().isEmpty()
+        ? stops
+        : Text.of("asked.items.uncounted", stops, String.join(", ", loop.uncounted()));
   }
 }

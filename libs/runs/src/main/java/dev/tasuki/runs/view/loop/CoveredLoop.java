@@ -9,6 +9,7 @@ import java.util.List;
  *
  * @param items how many of its items the request covers
  * @param waves the size of each wave
+ * @param uncounted the steps after whose failure an item goes on, so that it stops no loop
  * @param groups items whose changes are alike, the largest group first. A folded view has the steps
  *     of the first item of each
  * @param others how many items are in none of these groups
@@ -21,12 +22,14 @@ public record CoveredLoop(
     int atOnce,
     int stopAfter,
     int tolerate,
+    List<String> uncounted,
     List<ItemGroup> groups,
     int others,
     String earlier,
     @Beside Text earlierText) {
   public CoveredLoop {
     waves = List.copyOf(waves);
+    uncounted = List.copyOf(uncounted);
     groups = List.copyOf(groups);
     earlierText = Text.beside(earlier, earlierText);
   }
