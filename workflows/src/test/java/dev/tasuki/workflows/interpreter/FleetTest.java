@@ -67,6 +67,11 @@ final class FleetTest {
         IntStream.range(0, hosts)
             .mapToObj(it -> "'h" + it + "'")
             .collect(Collectors.joining(", ", "[", "]"));
+    return fleet(list, atOnce, waves, tolerate, after);
+  }
+
+  private static PinnedRunbook fleet(
+      String list, int atOnce, String waves, String tolerate, Step... after) {
     Step.Action script =
         with(
             with(with(action("s", SCRIPT), "note", "as on h3"), "host", "${host}"),
@@ -202,6 +207,14 @@ final class FleetTest {
         .state("each.2/s", StepState.HELD);
     assertThat(counts(world)).isEqualTo("2 failed, 1 done, 3 waiting");
     assertThat(world.retry("each.2/s").ended(RunState.DONE).view().results().caveat()).isPresent();
+  }
+
+  @Test
+  void anItemThatIsANumberIsTakenNeitherForAnExitCodeNorForACount() {
+    World world = reporting(fleet("['3', '4']", 1, "", "1"), FAILED).ended(RunState.DONE);
+
+    assertThat(folded(world).loops().getFirst().groups().getFirst().detail()).endsWith("exit 3");
+    assertThat(world.view().result().english()).contains("\"3\" failed");
   }
 
   @Test

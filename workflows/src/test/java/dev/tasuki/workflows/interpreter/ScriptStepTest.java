@@ -152,7 +152,7 @@ final class ScriptStepTest {
             "A retry runs this again from its beginning", "An undo takes back 1 change");
     assertThat(previews(outOfReach))
         .contains("A retry attaches to the work that may still be running.");
-    assertThat(previews(refused)).containsExactly("A retry repeats no change.");
+    assertThat(previews(refused)).containsExactly("A retry of this step repeats no change.");
   }
 
   private static List<String> previews(RunView view) {

@@ -65,7 +65,7 @@ final class LoopViews {
             byDetail.entrySet().stream()
                 .sorted(Comparator.comparingInt(it -> -it.getValue().size()))
                 .limit(GROUPS_OF_A_STATE)
-                .forEach(it -> groups.add(group(run, state, it.getValue(), it.getKey()))));
+                .forEach(it -> groups.add(progress(state, it.getValue(), it.getKey(), states))));
     List<ItemStates.Standing> listed =
         selection.page() < 1
             ? List.of()
@@ -90,6 +90,17 @@ final class LoopViews {
                             : states.detail(it)))
             .toList(),
         listed.size() > ItemSelection.ITEMS_OF_A_PAGE);
+  }
+
+  /**
+   * A single item keeps its own words, in which its name may be a coincidence, such as a number.
+   */
+  private ItemGroup progress(ItemState state, List<Node> items, Text general, ItemStates states) {
+    return group(
+        run,
+        state,
+        items,
+        items.size() == 1 ? states.detail(states.of(items.getFirst())) : general);
   }
 
   private Text general(Node loop, ItemStates.Standing item, ItemStates states) {

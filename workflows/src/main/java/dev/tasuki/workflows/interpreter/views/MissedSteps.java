@@ -56,10 +56,12 @@ record MissedSteps(Run run) {
   private Text why(Node named, Node node) {
     StepMemory step = run.step(node);
     String item = named.item() ? run.templates.itemName(named) : "";
+    // Without quotes, "3 failed" would read as a count.
+    String shown = item.matches("[0-9]+") ? '"' + item + '"' : item;
     Text name =
         item.isEmpty()
             ? Text.of("result.step", run.templates.label(named))
-            : Text.literal(Run.cut(item, 80));
+            : Text.literal(Run.cut(shown, 80));
     if (step.holds.skippedBy().isPresent()) {
       boolean frozen = step.error().equals(Optional.of(RunbookError.FROZEN));
       return Text.of(
