@@ -85,19 +85,24 @@ class TasukiServer:
         return str(self.call("runs", self.requester, request)["id"])
 
     def view(self, run: str) -> Json:
-        return dict(self.call(f"runs/{run}?folded=true", self.requester)["view"])
+        """Waits while no worker answers, as after a kill or during a replay on a busy machine."""
 
-    def await_rest(self, run: str) -> Json:
-        """Waits until the run has ended or needs a user, and returns its view."""
-
-        def at_rest() -> Json | None:
+        def answered() -> Json | None:
             try:
-                view = self.view(run)
+                return dict(self.call(f"runs/{run}?folded=true", self.requester)["view"])
             except HTTPError as error:
                 if error.code != HTTPStatus.SERVICE_UNAVAILABLE:
                     raise
                 print(f"no worker answers for {run} yet", file=sys.stderr)
                 return None
+
+        return await_value(f"a view of {run}", answered)
+
+    def await_rest(self, run: str) -> Json:
+        """Waits until the run has ended or needs a user, and returns its view."""
+
+        def at_rest() -> Json | None:
+            view = self.view(run)
             return view if view.get("ended") or view["questions"] or view["held"] else None
 
         return await_value(f"the run {run}", at_rest)
