@@ -14,6 +14,8 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Traces a call to its run, and that run to a signed start. */
@@ -71,13 +73,18 @@ final class SignedStarts {
 
   /** Returns the root of a run that {@link #of} has verified; empty if it has no parent. */
   Optional<RunReference> root(Caller caller) {
-    Optional<RunReference> root = Optional.empty();
+    return ancestors(caller).reversed().stream().findFirst();
+  }
+
+  /** Returns the parent of a verified run, and so on up to its root. */
+  List<RunReference> ancestors(Caller caller) {
+    List<RunReference> ancestors = new ArrayList<>();
     ExecutionStart run = beginning(caller.workflowId(), caller.runId());
     while (run.parent().isPresent()) {
       run = beginning(run.parent().get().workflowId(), run.parent().get().runId());
-      root = Optional.of(new RunReference(run.workflowId(), run.firstRunId(), run.type()));
+      ancestors.add(new RunReference(run.workflowId(), run.firstRunId(), run.type()));
     }
-    return root;
+    return ancestors;
   }
 
   /** The start that the starter signed for this run, or for the one at its root. */

@@ -65,7 +65,7 @@ public final class StandingCheck {
 
   /** Counts a use of the newest standing approval that covers the gate, or says why none does. */
   public StandingClaim.Verdict claim(StandingClaim claim) {
-    Caller caller = new Caller(claim.run().workflowId(), claim.run().firstRunId());
+    Caller caller = caller(claim);
     StartRecord start = starts.signed(caller);
     RunReference root = starts.root(caller).orElse(claim.run());
     if (judge.settings().rule(root.runbook(), start.target().name()).isEmpty()) {
@@ -114,11 +114,14 @@ public final class StandingCheck {
     StandingRecord request = approval.request().body();
     List<String> grantors = quorum(inForce(approval, watch.clock().instant()), claim.gate());
     checkBounds(request, start, claim.changes());
-    if (claim.attended()) {
+    if (claim.attended() || starts.ancestors(caller(claim)).stream().anyMatch(this::isAttended)) {
       throw outside(request.id(), Text.of("standing.outside.attended"));
     }
     List<String> objects =
-        claim.changes().stream().flatMap(it -> it.objects().stream()).distinct().toList();
+        claim.changes().stream()
+            .flatMap(it -> it.objects(claim.run().workflowId()).stream())
+            .distinct()
+            .toList();
     StandingApproval after =
         count(
             new StandingEvent.Used(
@@ -138,6 +141,17 @@ public final class StandingCheck {
         .journal()
         .append(StandingEntries.use(proof, after.useBy(key(root)).orElseThrow(), judge.verifier()));
     return proof;
+  }
+
+  private static Caller caller(StandingClaim claim) {
+    return new Caller(claim.run().workflowId(), claim.run().firstRunId());
+  }
+
+  /** What a responder has entered or ordered in a parent can steer the changes of its child. */
+  private boolean isAttended(RunReference ancestor) {
+    return watch.registry().view(ancestor.workflowId()).stream()
+        .flatMap(run -> run.answers().stream())
+        .anyMatch(answer -> !answer.atGate());
   }
 
   /**
@@ -178,7 +192,8 @@ public final class StandingCheck {
             .filter(_ -> now.approval.request().body().equals(request))
             .orElseThrow(() -> outside(request.id(), Text.of("standing.outside.use-over")));
     List<String> grantors = quorum(now, gate);
-    if (!use.objects().containsAll(change.objects())) {
+    List<String> objects = change.objects(call.run().workflowId());
+    if (!use.objects().containsAll(objects)) {
       var _ =
           count(
               new StandingEvent.Used(
@@ -187,7 +202,7 @@ public final class StandingCheck {
                   key(root),
                   call.run().workflowId(),
                   asked,
-                  change.objects()));
+                  objects));
     }
     return grantors;
   }

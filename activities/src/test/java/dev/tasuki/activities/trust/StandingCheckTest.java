@@ -31,7 +31,15 @@ import dev.tasuki.runs.standing.StandingProof;
 import dev.tasuki.runs.standing.StandingRecord;
 import dev.tasuki.runs.standing.StandingTerms;
 import dev.tasuki.runs.standing.ValueBound;
+import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.GivenAnswer;
+import dev.tasuki.runs.view.parts.OpenItems;
+import dev.tasuki.runs.view.parts.RunProgress;
+import dev.tasuki.runs.view.parts.RunResults;
+import dev.tasuki.runs.view.parts.StartDetails;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -194,10 +202,74 @@ final class StandingCheckTest {
     assertThat(claim(false).why().getFirst().english()).contains("suspended", "the run gone");
   }
 
+  @Test
+  void aChildAsksOnceAResponderHasAnsweredAFormOfItsParent() {
+    run.runbook = Forgery.CHILD;
+    run.start =
+        new StartRecord(
+            Forgery.RUN + ":act",
+            Forgery.CHILD.digest(),
+            new TreeMap<>(),
+            Forgery.TARGET,
+            SCHEDULE,
+            Mode.EXECUTE,
+            "",
+            Optional.empty(),
+            now);
+    run.signed = Signed.unsigned(run.start);
+    run.put(run.beginning(Optional.of(new ExecutionStart.Parent(Forgery.RUN, "run-1"))));
+    run.orders.put(
+        Forgery.RUN + " run-1 " + run.start.workflowId(),
+        new ChildOrder("drain-only", Json.digest(run.start)));
+
+    installation.everyRun = Optional.of(runningAfter(GivenAnswer.APPROVE));
+    assertThat(claim(false).proof()).isPresent();
+    installation.everyRun = Optional.of(runningAfter(GivenAnswer.ANSWER));
+    assertThat(claim(false).why())
+        .map(Text::english)
+        .anyMatch(it -> it.contains("a person was asked"));
+  }
+
+  private RunView runningAfter(String answer) {
+    return new RunView(
+        Forgery.RUN,
+        "node-replace",
+        "",
+        Forgery.TARGET,
+        new StartDetails(
+            "run-1",
+            "",
+            SCHEDULE,
+            Mode.EXECUTE,
+            "",
+            new TreeMap<>(),
+            Optional.empty(),
+            now,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            Optional.empty()),
+        new RunProgress(RunState.RUNNING, Optional.empty(), Text.EMPTY, Text.EMPTY, List.of()),
+        OpenItems.NONE,
+        List.of(),
+        List.of(),
+        List.of(new GivenAnswer("pick", 1, answer, "taro", now, "", new TreeMap<>(), true)),
+        new RunResults(
+            List.of(),
+            List.of(),
+            new TreeMap<>(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of()));
+  }
+
   private final class Installation implements StandingRegistry, StandingSettings {
     final GatePolicy oneOfSre =
         new GatePolicy(List.of(List.of("@sre")), Duration.ofHours(1), Duration.ofHours(1));
     Instant setBack = Instant.EPOCH;
+    Optional<RunView> everyRun = Optional.empty();
     private StandingBoard board = StandingBoard.EMPTY;
 
     @Override
@@ -218,7 +290,7 @@ final class StandingCheckTest {
 
     @Override
     public Optional<RunView> view(String id) {
-      return Optional.empty();
+      return everyRun;
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.values.json.Json;
@@ -30,6 +31,7 @@ final class Rebuilt {
 
   Rebuilt(
       PinnedRunbook runbook,
+      Person requester,
       Mode mode,
       SortedMap<String, Object> parameters,
       Optional<AlertOrigin> alert,
@@ -43,7 +45,7 @@ final class Rebuilt {
                 runbook.digest(),
                 parameters,
                 target,
-                World.REQUESTER,
+                requester,
                 mode,
                 "it is ill",
                 alert,

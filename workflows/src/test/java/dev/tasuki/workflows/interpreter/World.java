@@ -89,7 +89,22 @@ final class World extends Seen<World> {
       SortedMap<String, Object> parameters,
       Optional<AlertOrigin> alert,
       Optional<Occasion> occasion) {
-    this.machine = new Rebuilt(runbook, mode, parameters, alert, occasion);
+    this(new Rebuilt(runbook, REQUESTER, mode, parameters, alert, occasion));
+  }
+
+  private World(Rebuilt machine) {
+    this.machine = machine;
+  }
+
+  static World scheduled(Step... steps) {
+    return new World(
+        new Rebuilt(
+            SampleRunbooks.of(steps),
+            new Person("schedule:node-replace", List.of()),
+            Mode.EXECUTE,
+            new TreeMap<>(),
+            Optional.empty(),
+            Optional.empty()));
   }
 
   /** A run that an alert has started. */

@@ -7,6 +7,7 @@ import dev.tasuki.runs.signed.Rerun;
 import dev.tasuki.values.json.LeavesOutEmpty;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,8 +58,13 @@ public record BoundedChange(
     return input.containsKey(name) ? place || !cleanup : place && !ScriptRules.applyTo(action);
   }
 
-  /** A key for each object that it changes, as far as those are known. */
-  public List<String> objects() {
+  /**
+   * A key for each object that it changes, as far as those are known. A key names the place, the
+   * step as it is written, and this call of that step.
+   *
+   * @param run the id of the run or child that has the step
+   */
+  public List<String> objects(String run) {
     boolean unplaced =
         targetFields.isEmpty() ? !unknown.isEmpty() : !Collections.disjoint(unknown, targetFields);
     if (cleanup || unplaced || !risk.changes() || Notifications.include(action)) {
@@ -72,9 +78,28 @@ public record BoundedChange(
                 SELECTED.stream().flatMap(name -> Stream.ofNullable(facts.get(name))))
             .mapToLong(BoundedChange::size)
             .reduce(1, Math::max);
+    String step = Rerun.key(place) + " " + shortKey(action, path.replaceAll("\\.\\d+", ""));
     return LongStream.range(0, Math.min(count, MOST_OBJECTS + 1))
-        .mapToObj(number -> Rerun.key(List.of(place, number)))
+        .mapToObj(number -> step + " " + shortKey(run, path, number))
         .toList();
+  }
+
+  private static String shortKey(Object... parts) {
+    return Rerun.key(List.of(parts)).substring(0, 8);
+  }
+
+  /**
+   * How many objects these distinct keys stand for. Several steps at one place change the same
+   * object. A step that comes there again changes another, such as the next order on one host.
+   */
+  static int count(List<String> keys) {
+    Map<String, Integer> callsOfStep = new HashMap<>();
+    Map<String, Integer> atPlace = new HashMap<>();
+    for (String key : keys) {
+      int calls = callsOfStep.merge(key.replaceFirst(" \\S*$", ""), 1, Integer::sum);
+      atPlace.merge(key.replaceFirst(" .*", ""), calls, Math::max);
+    }
+    return atPlace.values().stream().mapToInt(Integer::intValue).sum();
   }
 
   private static long size(Object selected) {

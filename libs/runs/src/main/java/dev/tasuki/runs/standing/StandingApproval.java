@@ -143,9 +143,9 @@ public record StandingApproval(
                         List.of(),
                         ""))
             .with(used);
-    if (use.objects().size() > terms().mostObjects()) {
-      throw refused(
-          Text.of("standing.outside.objects", use.objects().size(), terms().mostObjects()));
+    int objects = BoundedChange.count(use.objects());
+    if (objects > terms().mostObjects()) {
+      throw refused(Text.of("standing.outside.objects", objects, terms().mostObjects()));
     }
     return with(use, now);
   }

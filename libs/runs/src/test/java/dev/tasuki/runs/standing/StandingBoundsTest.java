@@ -162,7 +162,7 @@ final class StandingBoundsTest {
                 false,
                 Map.of("namespace", "shop"),
                 Map.of("pods", List.of("a", "b")))
-            .objects();
+            .objects("first");
     StandingBoard used = BOARD.after(use("first", pods), NOW).after(use("first", pods), NOW);
 
     assertThatThrownBy(() -> used.after(use("first", List.of("more")), NOW))
@@ -184,6 +184,41 @@ final class StandingBoundsTest {
         .hasMessageContaining("current uses");
     assertThatThrownBy(() -> used.after(use("second", pods), TERMS.until()))
         .hasMessageContaining("expired");
+  }
+
+  /** Each call is a run, the path of its script, and the host. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      r stop a, r start a                                          | 1
+      r each.0/stop a, r each.0/start a, r each.1/stop b           | 2
+      r first.0/stop a, r first.1/stop b, r then.0/start b         | 2
+      r orders.0/refund db, r orders.1/refund db, r report db      | 2
+      r:orders.0 refund db, r:orders.1 refund db                   | 2
+      r each.0/in.0/x a, r each.0/in.1/x a, r each.1/in.0/x a      | 3
+      """)
+  void stepsAtOnePlaceShareAnObjectButAStepThatComesAgainCountsAgain(String calls, int objects) {
+    List<String> keys =
+        Stream.of(calls.split(", "))
+            .map(call -> call.split(" "))
+            .flatMap(
+                call ->
+                    new BoundedChange(
+                            call[1],
+                            "script.run",
+                            Risk.DISRUPTIVE,
+                            "none",
+                            false,
+                            new TreeMap<>(Map.of("runner", "web", "host", call[2])),
+                            List.of("env"),
+                            new TreeMap<>(),
+                            List.of("runner", "host"))
+                        .objects(call[0]).stream())
+            .toList();
+
+    assertThat(BoundedChange.count(keys)).isEqualTo(objects);
   }
 
   @Test

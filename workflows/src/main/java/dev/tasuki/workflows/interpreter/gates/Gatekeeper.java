@@ -134,9 +134,7 @@ public final class Gatekeeper {
     List<Text> differences =
         approvals.differences(gate, node, run.step(node).inputs.values(), Optional.empty());
     Optional<Text> old =
-        approvals
-            .tooOld(gate)
-            .or(() -> StandingClaims.whyNotAfterHold(run.gate(gate), run.step(node)));
+        approvals.tooOld(gate).or(() -> StandingClaims.whyNoLonger(run, run.gate(gate)));
     if (!differences.isEmpty() || old.isPresent()) {
       ask(gate, node, old.map(List::of).orElse(differences));
       return false;

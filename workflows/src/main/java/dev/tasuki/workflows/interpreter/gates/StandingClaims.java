@@ -11,7 +11,6 @@ import dev.tasuki.workflows.interpreter.context.ServiceCall;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
-import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -35,9 +34,6 @@ record StandingClaims(Run run, Approvals approvals, GateReviews reviews) {
     if (reviews.contains(gate, gate.parts)) {
       return false;
     }
-    boolean attended =
-        run.memory.forms.values().stream().anyMatch(form -> form.revision > 0)
-            || run.memory.steps.values().stream().anyMatch(step -> step.holds.count() > 0);
     List<BoundedChange> changes =
         Stream.concat(
                 gate.parts.stream().map(this::change), gate.asides.stream().map(this::cleanup))
@@ -46,7 +42,8 @@ record StandingClaims(Run run, Approvals approvals, GateReviews reviews) {
         node.path,
         ServiceCall.GATE_STANDING,
         digest,
-        new StandingClaim(run.reference, approvals.gateRequest(node), digest, changes, attended),
+        new StandingClaim(
+            run.reference, approvals.gateRequest(node), digest, changes, isAttended(run)),
         "standing approval for " + run.templates.label(node));
     return true;
   }
@@ -96,10 +93,18 @@ record StandingClaims(Run run, Approvals approvals, GateReviews reviews) {
         Optional.empty(), List.of(Text.of("standing.unanswered", failure.message())));
   }
 
-  /** Present if the step was held under a standing approval, so that it now needs approvers. */
-  static Optional<Text> whyNotAfterHold(GateMemory gate, StepMemory step) {
+  private static boolean isAttended(Run run) {
+    return run.memory.forms.values().stream().anyMatch(form -> form.revision > 0)
+        || run.memory.steps.values().stream().anyMatch(step -> step.holds.count() > 0);
+  }
+
+  /**
+   * Present if a form or a hold has followed a pass under a standing approval. What a responder
+   * enters or skips there can steer the remaining changes, so those need approvers.
+   */
+  static Optional<Text> whyNoLonger(Run run, GateMemory gate) {
     return gate.standing(gate.revision)
-        .filter(_ -> step.holds.count() > 0)
+        .filter(_ -> isAttended(run))
         .map(
             proof ->
                 Text.of(

@@ -1,0 +1,104 @@
+package dev.tasuki.workflows.interpreter;
+
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.gatedGroup;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.protocol.standing.StandingClaim;
+import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.runbook.definition.OnTimeout;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.standing.StandingProof;
+import dev.tasuki.runs.standing.StandingRecord;
+import dev.tasuki.runs.standing.StandingTerms;
+import dev.tasuki.runs.standing.ValueBound;
+import dev.tasuki.runs.view.RunState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** What a run does after a worker has said that a standing approval covers its gate. */
+final class StandingGateTest {
+  private static World around(Step between) {
+    Duration hour = Duration.ofHours(1);
+    return World.scheduled(gatedGroup("act", action("a", "cordon"), between, action("b", "drain")))
+        .policy(
+            new GatePolicy(
+                List.of(List.of("@sre")),
+                hour,
+                hour,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                true))
+        .hangs(ActivityNames.STANDING_CLAIM);
+  }
+
+  private static World covered(World world) {
+    StandingTerms terms =
+        new StandingTerms(
+            "node-replace",
+            "sha256:1",
+            "prod-a",
+            "schedule:node-replace",
+            new ValueBound.Anything(),
+            new TreeMap<>(),
+            new TreeMap<>(),
+            new TreeMap<>(),
+            Risk.DISRUPTIVE,
+            List.of(),
+            List.of(),
+            1,
+            1,
+            World.BEGIN.plus(Duration.ofDays(1)));
+    StandingRecord request = new StandingRecord("sa-1", terms, World.REQUESTER, "", World.BEGIN);
+    return world
+        .go()
+        .endsWith(
+            ActivityNames.STANDING_CLAIM,
+            new StandingClaim.Verdict(
+                Optional.of(new StandingProof(Signed.unsigned(request), List.of())), List.of()));
+  }
+
+  private static void asksBeforeTheNextChange(World world) {
+    world.hasRan("a").askedAt("act", 2);
+    assertThat(world.view().open().approvals().getFirst().differences())
+        .anyMatch(it -> it.contains("A step was held, or a person was asked."));
+    world.approve(World.HANAKO).hasRan("a", "b").ended(RunState.DONE);
+  }
+
+  @Test
+  void aRunThatNeedsNobodyAsksNobody() {
+    covered(around(action("check", "look"))).hasRan("a", "b").ended(RunState.DONE);
+  }
+
+  @Test
+  void afterAHeldCheckIsSkippedTheRemainingChangesNeedApprovers() {
+    World world = around(action("check", "look")).fails("look", RunbookError.TARGET_DENIED);
+    asksBeforeTheNextChange(covered(world).skip("check"));
+  }
+
+  @Test
+  void afterAFormTheRemainingChangesNeedApprovers() {
+    Step form =
+        new Step.Ask(
+            SampleRunbooks.head("confirm", OnFailure.HOLD),
+            new Template("Has the traffic moved?"),
+            List.of("@sre"),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            OnTimeout.HOLD);
+    World world = covered(around(form));
+    asksBeforeTheNextChange(world.send(world.answer(World.TARO, "confirm", new TreeMap<>())));
+  }
+}
