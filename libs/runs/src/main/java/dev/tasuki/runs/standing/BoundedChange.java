@@ -1,6 +1,7 @@
 package dev.tasuki.runs.standing;
 
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.argocd.RollBackApplication;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.catalogue.systems.Notifications;
 import dev.tasuki.runs.signed.Rerun;
@@ -56,6 +57,15 @@ public record BoundedChange(
     }
     boolean place = targetFields.contains(name);
     return input.containsKey(name) ? place || !cleanup : place && !ScriptRules.applyTo(action);
+  }
+
+  /** The preview of a rollback says that it prunes, but cannot list the objects. */
+  boolean loses(Loss loss) {
+    return loss.isIn(facts)
+        || (loss == Loss.PRUNED_OBJECTS
+            && action.equals(RollBackApplication.CONTRACT.name())
+            && !cleanup
+            && Boolean.TRUE.equals(input.get("prune")));
   }
 
   /**

@@ -113,7 +113,7 @@ public record StandingTerms(
                             it.getValue(),
                             Optional.ofNullable(change.input().get(it.getKey())))),
             Stream.of(Loss.values())
-                .filter(loss -> loss.isIn(change.facts()) && !losses.contains(loss.word()))
+                .filter(loss -> change.loses(loss) && !losses.contains(loss.word()))
                 .map(loss -> Text.of("standing.outside.loss", change.path(), loss.inWords())))
         .findFirst();
   }

@@ -49,11 +49,12 @@ public sealed interface ValueBound {
     if (range.matches() && Long.parseLong(range.group(1)) <= Long.parseLong(range.group(2))) {
       return new Between(Long.parseLong(range.group(1)), Long.parseLong(range.group(2)));
     }
-    if (text.contains("*") || text.contains("..")) {
+    List<String> listed = Stream.of(text.split("[,、，]", -1)).map(String::strip).toList();
+    if (text.contains("*") || text.contains("..") || (listed.size() > 1 && listed.contains(""))) {
       throw new RunbookException(
           RunbookError.USAGE_WRONG, Text.of("standing.bound.invalid", ShortText.of(text, 100)));
     }
-    return new OneOf(Stream.of(text.split("[,、，]", -1)).map(String::strip).distinct().toList());
+    return new OneOf(listed.stream().distinct().toList());
   }
 
   static String written(Object value) {

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class StandingBoundsTest {
   private static final Instant NOW = Instant.parse("2027-01-04T03:00:00Z");
@@ -77,6 +78,11 @@ final class StandingBoundsTest {
     assertThat(ValueBound.exactly(Optional.of("*")).allows(Optional.of("shop"))).isFalse();
   }
 
+  @Test
+  void aStrayCommaDoesNotAllowTheEmptyValue() {
+    assertThatThrownBy(() -> ValueBound.parse("shop,")).hasMessageContaining("is not a bound");
+  }
+
   private static BoundedChange change(
       Risk risk, boolean cleanup, Map<String, Object> input, Map<String, Object> facts) {
     return new BoundedChange(
@@ -122,6 +128,24 @@ final class StandingBoundsTest {
     assertThat(StandardCatalogue.get().all())
         .flatMap(ActionContract::approvalFacts)
         .containsAll(Stream.of(Loss.values()).map(Loss::fact).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aRollbackThatPrunesIsALoss(boolean prune) {
+    BoundedChange rollback =
+        new BoundedChange(
+            "back",
+            "argocd.rollback",
+            Risk.DISRUPTIVE,
+            "none",
+            false,
+            new TreeMap<>(Map.of("namespace", "shop", "prune", prune)),
+            List.of(),
+            new TreeMap<>(),
+            List.of("namespace"));
+
+    assertThat(TERMS.whyOutside(rollback).isPresent()).isEqualTo(prune);
   }
 
   private static StartRecord start(String sender, Optional<Occasion> occasion) {
