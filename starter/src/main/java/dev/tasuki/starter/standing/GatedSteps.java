@@ -19,13 +19,20 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/** The action steps of a runbook and its children, as a standing approval sees them. */
+/**
+ * The action steps of a runbook, its children and their guards, as a standing approval sees them.
+ */
 record GatedSteps(PinnedRunbook runbook, Target target) {
   List<PlacedStep> actions() {
     return Stream.concat(
-            Stream.of(runbook.definition()),
-            runbook.runbooks().keySet().stream().map(id -> runbook.child(id, target).definition()))
-        .flatMap(definition -> Outline.of(definition).placedSteps().stream())
+            Stream.of(runbook),
+            runbook.runbooks().keySet().stream().map(id -> runbook.child(id, target)))
+        .flatMap(
+            pinned ->
+                Stream.concat(
+                    Stream.of(Outline.of(pinned.definition())),
+                    pinned.guards().values().stream().map(Outline::of)))
+        .flatMap(outline -> outline.placedSteps().stream())
         .filter(placed -> placed.step() instanceof Step.Action)
         .toList();
   }

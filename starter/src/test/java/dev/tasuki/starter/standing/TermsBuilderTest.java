@@ -71,6 +71,22 @@ final class TermsBuilderTest {
   }
 
   @Test
+  void theScriptOfAGuardMustNotCallOneEither() throws IOException {
+    runbook = runbook.replace("lock: files", "lock: files\nguards: [quiet]");
+    Files.writeString(
+        Files.createDirectories(folder.resolve("runbooks")).resolve("quiet.yaml"),
+        """
+        guard: quiet
+        title: No backup is running
+        steps:
+          - { id: look, action: script.read, with: { runner: web, host: app-1, script: ./idle.sh } }
+          - { assert: steps.look.exitCode == 0, message: A backup is running. }
+        """);
+    TermsBuilder builder = builder("");
+    assertThatThrownBy(() -> builder.build(NOW)).hasMessageContaining("idle.sh, whose content");
+  }
+
+  @Test
   void parametersWithoutABoundAreFixedAtTheValuesOfTheSchedule() throws IOException {
     assertThat(builder("").build(NOW).parameters())
         .isEqualTo(Map.of("area", ValueBound.parse("logs"), "days", ValueBound.parse("7")));

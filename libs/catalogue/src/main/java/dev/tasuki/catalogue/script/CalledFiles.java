@@ -6,48 +6,79 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the files that a script runs by a path relative to the folder in which it starts. Their
  * content is part of neither the runbook nor an approval. This reads only the script's text, so it
- * catches an author's oversight, but not a call that is computed or disguised.
+ * catches an author's oversight, but not a call that is computed or disguised. A program that it
+ * does not know is taken to run any script file that it is given.
  */
 public final class CalledFiles {
   private static final int DEEPEST = 20;
   private static final int LONGEST_PATH = 200;
   private static final Pattern KEYWORD =
       Pattern.compile(
-          "if|then|elif|else|while|until|do|[!{]|export|local|readonly|function|\\w*\\(\\)\\{?");
+          "if|then|elif|else|while|until|do|[!{]|export|local|declare|readonly|function|\\w*\\(\\)\\{?");
   private static final Pattern WRAPPER =
       Pattern.compile(
-          "sudo|doas|env|exec|command|time|timeout|nice|nohup|setsid|stdbuf|xargs|flock|bundle|uv|poetry|npx|aws-vault");
+          "sudo|doas|env|exec|command|time|timeout|nice|nohup|setsid|stdbuf|xargs|flock|bundle|poetry|npx|aws-vault|builtin|busybox|chronic|ionice|parallel|pipenv|runuser|systemd-run|watch");
   private static final Pattern ASSIGNMENT = Pattern.compile("(?s)(\\w+)\\+?=(.*)");
-  private static final Pattern VARIABLE = Pattern.compile("^\\$\\{?(\\w+)}?");
+  private static final Pattern VARIABLE =
+      Pattern.compile("\\$(?:(\\w+)|\\{(\\w+)(?::?[-=]([^{}]*))?})");
+  private static final Pattern WORKING_FOLDER =
+      Pattern.compile("^(\\$\\(|`)(pwd( -[LP])?|realpath \\.|git rev-parse --show-toplevel)[)`]");
   private static final Pattern OWN_FOLDER =
       Pattern.compile(
-          "^(\\$\\(pwd\\)|\\$\\{(0|BASH_SOURCE\\S*)%/\\*}|(\\$\\(|`)[^/]*dirname [^/]*\\$\\{?(0|BASH_SOURCE)[^/]*[)`])");
-  private static final Pattern RELATIVE = Pattern.compile("[\\p{L}\\p{N}_.*][^:=()\\n]*");
-  private static final Pattern PRINTED_FILE = Pattern.compile("\\$\\((?:cat |<) *([^\\s)]+)\\)");
+          "^(\\$\\{(0|BASH_SOURCE\\S*)%/\\*}|(\\$\\(|`)[^/]*dirname [^/]*\\$\\{?(0|BASH_SOURCE)(/dev/null|[^/])*[)`])");
+
+  /** Stands for the folder in which the script starts, so that every path is absolute. */
+  private static final String START = "/<start>";
+
+  private static final Pattern SCRIPT_FILE =
+      Pattern.compile(".+\\.(" + SimpleCommands.SCRIPTS + ")");
+
+  /** Programs that take the name of a script without running it. */
+  private static final Pattern LOOKS_ONLY =
+      Pattern.compile(
+          "cat|echo|printf|logger|test|\\[+|ls|stat|file|wc|head|tail|grep|diff|cmp|sha\\d+sum|rm|touch|chmod|chown|tee|git|ps|pgrep|pkill|killall|pm2|systemctl|supervisorctl");
+
+  /** Commands that run a file without naming it, and that file. */
+  private static final List<Map.Entry<String, String>> IMPLIED =
+      List.of(
+          Map.entry("make(?!.* (-[fC]|--(file|dir|version)))( .*)?", "Makefile"),
+          Map.entry("just( .*)?", "justfile"),
+          Map.entry("(npm|pnpm|yarn) (run|start)( .*)?", "package.json"),
+          Map.entry("(terraform|tofu) (apply|destroy)( .*)?", "*.tf"));
+
+  private static final Pattern RELATIVE =
+      Pattern.compile("\\.\\.?/.*|[\\p{L}\\p{N}_.*][^:=()\\n]*");
+  private static final Pattern PRINTED_FILE =
+      Pattern.compile("(?:\\$\\(|`)(?:cat |<) *([^\\s)`]+)[)`]\\s*");
   private static final Pattern SQL_INCLUDE =
       Pattern.compile("(?m)^\\h*(?:\\\\ir?|\\\\include|source|\\.read)\\h+([^\\s;]+);?$");
   private static final Pattern FOREIGN_CALL =
       Pattern.compile(
           "\\b(?:(exec\\(open|run_path|require_relative|require(?=[( ]['\"]\\.))|subprocess\\.\\w+|system|popen|(?:exec|spawn)\\w*)[( ]\\s*\\[?\\s*(f?['\"][^])\\n]*)");
+  private static final Pattern FOREIGN_PATH =
+      Pattern.compile("['\"`](\\.\\.?/[^\\s'\"`]{1,200}\\.(?:" + SimpleCommands.SCRIPTS + "))\\b");
   private static final Pattern STRING = Pattern.compile("(['\"])(.*?)\\1");
 
   private final Set<String> found = new LinkedHashSet<>();
   private final Set<String> written = new HashSet<>();
   private final Set<String> evaluated = new HashSet<>();
-  private final Map<String, String> variables = new HashMap<>(Map.of("PWD", "."));
+  private final Map<String, String> variables = new HashMap<>();
 
-  /** Where {@code cd} has led: empty, or with a slash at its end. */
-  private String folder = "";
+  /** Where {@code cd} has led. */
+  private String folder = START;
 
-  private String formerFolder = "";
+  private String formerFolder = START;
   private int depth;
 
   private CalledFiles() {}
@@ -67,7 +98,13 @@ public final class CalledFiles {
       return;
     }
     includes(text);
-    Matcher call = FOREIGN_CALL.matcher(text.replaceAll("(?m)^\\h*(#|//).*", ""));
+    foreign(text);
+  }
+
+  /** Reads code in a language other than the shell's. */
+  private void foreign(String text) {
+    String code = text.replaceAll("(?m)^\\h*(#|//).*", "");
+    Matcher call = FOREIGN_CALL.matcher(code);
     while (call.find()) {
       String line =
           STRING
@@ -77,6 +114,7 @@ public final class CalledFiles {
               .collect(Collectors.joining(" "));
       shell(SimpleCommands.of(call.group(1) == null ? line : "source " + line));
     }
+    FOREIGN_PATH.matcher(code).results().forEach(it -> add(it.group(1)));
   }
 
   private void shell(List<Simple> commands) {
@@ -102,7 +140,7 @@ public final class CalledFiles {
       String word = words.get(i);
       Matcher assignment = ASSIGNMENT.matcher(word);
       if (assignment.matches()) {
-        variables.put(assignment.group(1), expanded(assignment.group(2)));
+        assign(assignment.group(1), assignment.group(2));
       } else if (WRAPPER.matcher(name(word)).matches() && !word.startsWith(".")) {
         wrapped = true;
       } else if (!KEYWORD.matcher(word).matches()
@@ -115,13 +153,23 @@ public final class CalledFiles {
     return List.of();
   }
 
+  private void assign(String name, String value) {
+    String expanded = expanded(value);
+    variables.put(name, expanded);
+    if (name.equals("PATH")) {
+      Stream.of(expanded.split(":"))
+          .filter(entry -> !entry.contains("$"))
+          .forEach(entry -> add(entry + "/*"));
+    }
+  }
+
   private static boolean namesFunction(List<String> words, int at) {
     return at + 1 < words.size() && List.of("()", "{").contains(words.get(at + 1));
   }
 
   private static boolean belongsToWrapper(String word, String previous, List<String> rest) {
     return word.matches("-.*|[\\d.]+[smh]?|run|.*\\.lock")
-        || previous.matches("-[ugIsav]|flock|timeout")
+        || previous.matches("-[ugIsavCd]|--user|flock|timeout")
         || (previous.equals("exec") && !word.contains("/") && rest.indexOf("--") == 0);
   }
 
@@ -132,23 +180,29 @@ public final class CalledFiles {
     String program = expanded(words.getFirst());
     String name = name(program);
     List<String> arguments = words.subList(1, words.size());
-    if (program.contains("/")) {
+    if (words.getFirst().startsWith("$") && program.matches("[^$`]* .*")) {
+      code(program);
+    } else if (program.contains("/")) {
       add(program);
     }
-    CodeArguments.of(name)
-        .ifPresent(known -> known.files(arguments, command.inputs).forEach(this::add));
+    Optional<CodeArguments> known = CodeArguments.of(name);
+    known.ifPresent(it -> it.files(arguments, command.inputs).forEach(this::add));
+    String line = (name + " " + String.join(" ", arguments)).strip();
+    IMPLIED.stream().filter(it -> line.matches(it.getKey())).forEach(it -> add(it.getValue()));
     if (name.equals("popd") || words.equals(List.of("cd", "-"))) {
       folder = formerFolder;
     } else if (name.matches("cd|pushd")) {
+      String next = arguments.isEmpty() ? "~" : path(arguments.getLast());
       formerFolder = folder;
-      folder = (arguments.isEmpty() ? "~" : path(arguments.getLast())).replaceFirst("/?$", "/");
+      folder = next;
     } else if (name.equals("for") && arguments.size() > 2) {
       variables.put(arguments.getFirst(), expanded(arguments.get(2)));
-    } else if (name.equals("make")
-        && arguments.stream().noneMatch(it -> it.matches("-[fC].*|--(file|dir|version).*"))) {
-      add("Makefile");
-    } else if (name.equals("find") && arguments.contains("-exec")) {
-      code(String.join(" ", arguments.subList(arguments.indexOf("-exec") + 1, arguments.size())));
+    } else if (name.equals("find")) {
+      code(
+          arguments.stream()
+              .dropWhile(it -> !it.matches("-exec(dir)?"))
+              .skip(1)
+              .collect(Collectors.joining(" ")));
     } else if (name.matches("eval|trap")) {
       code(String.join(" ", arguments));
     } else if (name.matches(CodeArguments.SHELLS)) {
@@ -163,14 +217,27 @@ public final class CalledFiles {
       includes(command.hereDocument.toString());
     } else if (name.matches("ssh|kubectl|docker")) {
       // The other side's arguments name its own files, but its input comes from here.
-      command.inputs.stream()
-          .filter(file -> file.matches(".*\\.(sh|bash|py|rb|pl|js|sql)"))
+      command.inputs.stream().filter(SimpleCommands::isCode).forEach(this::add);
+      arguments.forEach(this::printedFile);
+    } else if (known.isPresent()) {
+      arguments.stream().filter(it -> it.contains("(")).forEach(this::foreign);
+      foreign(command.hereDocument.toString());
+    } else if (!LOOKS_ONLY.matcher(name).matches() || passesOn(name, command)) {
+      arguments.stream()
+          .filter(it -> !it.matches("(?s).*[(`].*"))
+          .flatMap(it -> Stream.of(expanded(it).split("[\\s=]+")))
+          .filter(SCRIPT_FILE.asMatchPredicate())
           .forEach(this::add);
     }
   }
 
+  /** Whether it copies its files into another file, or into a substitution. */
+  private boolean passesOn(String program, Simple command) {
+    return program.equals("cat") && (depth > 1 || !command.outputs.isEmpty());
+  }
+
   private void code(String text) {
-    printedFile(text);
+    printedFile(expanded(text));
     // Nested substitutions would otherwise be read twice at each level.
     if (evaluated.add(text)) {
       shell(SimpleCommands.of(text));
@@ -178,7 +245,7 @@ public final class CalledFiles {
   }
 
   private void includes(String sql) {
-    printedFile(sql);
+    printedFile(expanded(sql));
     SQL_INCLUDE.matcher(sql).results().forEach(include -> add(include.group(1)));
   }
 
@@ -191,29 +258,40 @@ public final class CalledFiles {
 
   private void add(String word) {
     String path = path(word);
-    if (RELATIVE.matcher(path).matches() && !written.contains(path)) {
-      found.add(path);
+    if (path.startsWith(START + "/") && !written.contains(path)) {
+      found.add(path.substring(START.length() + 1));
     }
   }
 
   private String path(String word) {
     String path = expanded(word);
-    return RELATIVE.matcher(path).matches()
-        ? expanded(folder + path).replace("/./", "/").replaceFirst("^\\./", "")
-        : path;
+    return expanded(RELATIVE.matcher(path).matches() ? folder + "/" + path : path)
+        .replaceAll("/(\\.?/)+", "/")
+        .replaceFirst("(?<=.)/\\.?$", "");
   }
 
-  /**
-   * Fills in a leading variable that the script has set. Empty if the word is too long for a path.
-   */
+  /** Fills in the variables that the script has set. Empty if the word is too long for a path. */
   private String expanded(String word) {
     if (word.length() > LONGEST_PATH) {
       return "";
     }
-    return VARIABLE
-        .matcher(OWN_FOLDER.matcher(word).replaceFirst("."))
-        .replaceFirst(
-            it -> Matcher.quoteReplacement(variables.getOrDefault(it.group(1), it.group())));
+    String placed =
+        WORKING_FOLDER
+            .matcher(OWN_FOLDER.matcher(word).replaceFirst(START))
+            .replaceFirst(Matcher.quoteReplacement(folder));
+    String filled = VARIABLE.matcher(placed).replaceAll(it -> Matcher.quoteReplacement(value(it)));
+    return filled.length() > LONGEST_PATH ? "" : filled;
+  }
+
+  private String value(MatchResult variable) {
+    String name = variable.group(1) == null ? variable.group(2) : variable.group(1);
+    return switch (name) {
+      case "PWD" -> folder;
+      case "OLDPWD" -> formerFolder;
+      default ->
+          variables.getOrDefault(
+              name, variable.group(3) == null ? variable.group() : variable.group(3));
+    };
   }
 
   private static String name(String program) {

@@ -7,6 +7,9 @@ import java.util.regex.Pattern;
 
 /** Splits a shell script into its simple commands. It accepts any text, and expands nothing. */
 final class SimpleCommands {
+  /** The extensions of script files. */
+  static final String SCRIPTS = "sh|bash|[kzc]sh|fish|py|rb|pl|[cm]?js|php|lua|tcl|ps1";
+
   private static final int DEEPEST = 20;
   private static final char END = '\0';
   private static final Pattern REDIRECTION = Pattern.compile("<<[<-]?|[<>]&|>[>|]?|<");
@@ -15,7 +18,7 @@ final class SimpleCommands {
   static final class Simple {
     final List<String> words = new ArrayList<>();
 
-    /** The files on its standard input, also those that {@code cat} pipes into it. */
+    /** The files on its standard input, also those that come through a pipeline. */
     final List<String> inputs = new ArrayList<>();
 
     final List<String> outputs = new ArrayList<>();
@@ -25,7 +28,7 @@ final class SimpleCommands {
     final List<List<Simple>> subshells = new ArrayList<>();
   }
 
-  private record AwaitedDocument(Simple command, String delimiter) {}
+  private record AwaitedDocument(Simple command, String delimiter, boolean expands) {}
 
   private final String text;
   private final List<AwaitedDocument> awaited = new ArrayList<>();
@@ -38,6 +41,10 @@ final class SimpleCommands {
 
   static List<Simple> of(String script) {
     return new SimpleCommands(script).until(END);
+  }
+
+  static boolean isCode(String file) {
+    return file.matches("\\S+\\.(" + SCRIPTS + "|sql)(\\.gz)?");
   }
 
   private List<Simple> until(char closer) {
@@ -86,11 +93,13 @@ final class SimpleCommands {
     char separator = text.charAt(at++);
     if (separator == '\n') {
       readHereDocuments();
-    } else if (separator == '|'
-        && !command.words.isEmpty()
-        && command.words.getFirst().matches("cat|envsubst")) {
-      following.inputs.addAll(command.words.subList(1, command.words.size()));
-      following.inputs.addAll(command.inputs);
+    } else if (separator == '|' && !command.words.isEmpty()) {
+      boolean prints = command.words.getFirst().matches("cat|envsubst");
+      command.words.stream()
+          .skip(1)
+          .filter(word -> prints || isCode(word))
+          .forEach(following.inputs::add);
+      command.inputs.stream().filter(file -> prints || isCode(file)).forEach(following.inputs::add);
     }
     return following;
   }
@@ -99,13 +108,16 @@ final class SimpleCommands {
     while (text.startsWith(" ", at)) {
       at++;
     }
+    int from = at;
     String target = word(command, closer);
     if (operator.equals("<")) {
       command.inputs.add(target);
     } else if (operator.equals(">")) {
       command.outputs.add(target);
+    } else if (operator.equals("<<<")) {
+      command.hereDocument.append(target);
     } else if (operator.matches("<<-?")) {
-      awaited.add(new AwaitedDocument(command, target));
+      awaited.add(new AwaitedDocument(command, target, text.startsWith(target, from)));
     }
   }
 
@@ -117,6 +129,9 @@ final class SimpleCommands {
           break;
         }
         document.command().hereDocument.append(line).append('\n');
+        if (document.expands() && depth < DEEPEST) {
+          var _ = new SimpleCommands('"' + line.replace("\"", "")).word(document.command(), END);
+        }
       }
     }
     awaited.clear();
