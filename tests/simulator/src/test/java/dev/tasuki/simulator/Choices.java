@@ -64,8 +64,9 @@ final class Choices {
     choices.filter = filter;
     double share = random.nextDouble(0.15, 0.7);
     for (Deviation one : Deviation.all()) {
-
-      if (random.nextDouble() < (COMMON.contains(one) ? 0.8 : share)) {
+      // A rerun comes after the end, so it displaces nothing.
+      if (one == Command.RERUN_FAILED
+          || random.nextDouble() < (COMMON.contains(one) ? 0.8 : share)) {
         choices.enabled.add(one);
       }
     }

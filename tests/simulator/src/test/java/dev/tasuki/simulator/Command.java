@@ -4,8 +4,8 @@ import java.util.EnumSet;
 import java.util.List;
 
 /**
- * What people do. The first kinds answer a question, and those from {@link #ABORT_AND_UNDO} on come
- * at any moment.
+ * What people do. The first kinds answer a question, and those of {@link #AT_ANY_MOMENT} interrupt
+ * a run.
  */
 enum Command implements Deviation {
   APPROVE,
@@ -31,7 +31,9 @@ enum Command implements Deviation {
   SKIP_WAITING_ITEM,
   GRANT_STANDING,
   REVOKE_STANDING,
-  TAKE_LOCK;
+  TAKE_LOCK,
+  /** It comes when every run of the story has ended. */
+  RERUN_FAILED;
 
   static final List<Command> AT_ANY_MOMENT = List.copyOf(EnumSet.range(ABORT_AND_UNDO, TAKE_LOCK));
 }

@@ -90,6 +90,11 @@ final class Database {
     }
   }
 
+  /** Makes the next transaction the first. */
+  void forgetPast() {
+    commits.clear();
+  }
+
   /** Loses the latest transactions, but never the first, which has started the runs. */
   void lose(int transactions) {
     commits.subList(Math.max(1, commits.size() - transactions), commits.size()).clear();

@@ -119,7 +119,7 @@ final class Hosts {
           () ->
               Optional.ofNullable(scripts.get(reservation.name()))
                   .filter(it -> it.state.isEmpty() && it.ticket.equals(reservation.ticket()));
-      switch (launch.text()) {
+      switch (launch.text().split(" ", 2)[0]) {
         case "change" ->
             scene.targets.send(
                 request, () -> unused.get().ifPresent(it -> change(it, request, delivery, launch)));

@@ -52,6 +52,20 @@ record Play(
     EffectChecks checks = new EffectChecks(scene, temporal);
     scene.observer = checks;
     scene.startRuns();
+    runToTheEnd(scene, temporal, checks);
+    for (Plan.Started runbook : scene.plan.started) {
+      SimulatedRerun.start(temporal, runbook)
+          .ifPresent(
+              rerun -> {
+                runToTheEnd(scene, temporal, checks);
+                rerun.check();
+              });
+    }
+    return Duration.between(BEGINS, temporal.advanced);
+  }
+
+  /** Days pass until the last timer, so no history of these runs can be lost afterwards. */
+  private static void runToTheEnd(Scene scene, SimulatedTemporal temporal, EffectChecks checks) {
     temporal.database.commit();
     Instant due = Instant.MAX;
     for (int tasks = 0; scene.clock.runNext(); tasks++) {
@@ -72,7 +86,7 @@ record Play(
               run.interpreter().viewWhenStopped(ItemSelection.SAMPLES))
           .check();
     }
-    return Duration.between(BEGINS, temporal.advanced);
+    temporal.database.forgetPast();
   }
 
   private static Instant due(Scene scene, SimulatedTemporal temporal) {

@@ -11,6 +11,8 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.testrunner.simulation.SimulatedClock;
@@ -108,21 +110,28 @@ final class Scene {
             .at("the schedule", 0.3, List.of(Fault.UNATTENDED))
             .map(it -> new SimulatedStanding(this, (SimulatedTemporal) engine, it.degree()));
     standing.ifPresent(_ -> occurred(Fault.UNATTENDED, "the schedule"));
+    Person requester = standing.isPresent() ? SimulatedStanding.SCHEDULE : Responders.REQUESTER;
     for (Plan.Started one : plan.started) {
-      StartRecord start =
-          new StartRecord(
-              one.runbook().definition().id(),
-              one.digest(),
-              new TreeMap<>(Map.of("host", "a")),
-              target("prod"),
-              standing.isPresent() ? SimulatedStanding.SCHEDULE : Responders.REQUESTER,
-              Mode.EXECUTE,
-              "a story",
-              Optional.empty(),
-              now());
-      RunTags tags = RunTags.of(false, false, one.runbook().definition(), start, "");
-      engine.start(new RunInput(sign(start), one.runbook(), false, Optional.of(tags)));
+      start(one.runbook().definition().id(), one, requester, Optional.empty());
     }
+  }
+
+  void start(String id, Plan.Started one, Person requester, Optional<Occasion> occasion) {
+    StartRecord start =
+        new StartRecord(
+            id,
+            one.digest(),
+            new TreeMap<>(Map.of("host", "a")),
+            target("prod"),
+            requester,
+            Mode.EXECUTE,
+            "a story",
+            Optional.empty(),
+            now(),
+            Optional.empty(),
+            occasion);
+    RunTags tags = RunTags.of(false, false, one.runbook().definition(), start, "");
+    engine.start(new RunInput(sign(start), one.runbook(), false, Optional.of(tags)));
   }
 
   /** Chooses what interrupts a run at this point, if anything does. The caller lets it happen. */

@@ -122,7 +122,7 @@ final class SimulatedStanding implements StandingRegistry, StandingSettings {
   }
 
   private static String root(String run) {
-    return run.split(":", 2)[0];
+    return SimulatedRerun.original(run.split(":", 2)[0]);
   }
 
   /** The requester's own grant is sent too, and must never count. */
@@ -180,6 +180,7 @@ final class SimulatedStanding implements StandingRegistry, StandingSettings {
   boolean covers(Effect.Request request, ActionCall call) {
     String id = root(request.step().run());
     if (!used.contains(id)
+        || !request.step().run().startsWith(id)
         || usedUp
         || protectedFrom().isEmpty()
         || !call.target().name().equals("prod")) {

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -64,6 +65,10 @@ final class SimulatedTemporal implements Engine {
     this.rules = rules;
     this.database = new Database(scene.clock);
     this.advanced = scene.now();
+  }
+
+  SimulatedExecution latest(String run) {
+    return Objects.requireNonNull(runs.get(run));
   }
 
   Optional<SimulatedExecution> open(String run) {
