@@ -2,6 +2,7 @@ package dev.tasuki.worker;
 
 import dev.tasuki.activities.dispatch.ActionActivity;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.policy.GoneNames;
 import dev.tasuki.runs.signature.Verifier;
@@ -52,6 +53,7 @@ final class TemporalWorkers {
       HistoryProtection protection,
       ActionActivity handlers,
       Journal journal,
+      PayloadStores payloads,
       Verifier verifier,
       OnCallFollower onCall,
       WorkerCounts counts) {
@@ -72,7 +74,13 @@ final class TemporalWorkers {
       worker.registerActivitiesImplementations(handlers);
       if (queue.equals(TaskQueues.DEFAULT)) {
         RunbookWorkflow.register(
-            worker, verifier, counts, journal, configuration.language(), configuration.zone());
+            worker,
+            verifier,
+            counts,
+            journal,
+            payloads.payloads().isPresent(),
+            configuration.language(),
+            configuration.zone());
         ReviewOfRun.register(
             worker, verifier, new GoneNames(configuration)::reviewers, configuration.language());
         SwitchesOfNamespace.register(worker, verifier, configuration.language());

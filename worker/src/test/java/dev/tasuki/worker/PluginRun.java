@@ -118,7 +118,13 @@ final class PluginRun implements AutoCloseable {
             TaskQueues.DEFAULT,
             WorkerOptions.newBuilder().setDefaultDeadlockDetectionTimeout(60_000).build());
     RunbookWorkflow.register(
-        worker, KEYS.verifier(), RunWatcher.NOBODY, Journal.NONE, Locale.ENGLISH, ZoneOffset.UTC);
+        worker,
+        KEYS.verifier(),
+        RunWatcher.NOBODY,
+        Journal.NONE,
+        false,
+        Locale.ENGLISH,
+        ZoneOffset.UTC);
     worker.registerActivitiesImplementations(
         (DynamicActivity) arguments -> dispatch().execute(arguments));
     temporal.start();

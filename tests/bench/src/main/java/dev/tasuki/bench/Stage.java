@@ -102,7 +102,7 @@ final class Stage implements AutoCloseable {
         server.newWorker(
             TaskQueues.DEFAULT, place.limits().setDefaultDeadlockDetectionTimeout(30_000).build());
     RunbookWorkflow.register(
-        worker, KEYS.verifier(), RunWatcher.NOBODY, journal, Locale.ENGLISH, ZoneOffset.UTC);
+        worker, KEYS.verifier(), RunWatcher.NOBODY, journal, false, Locale.ENGLISH, ZoneOffset.UTC);
     worker.registerWorkflowImplementationTypes(
         HandWrittenWorkflow.class, HandWrittenReads.InTurn.class);
     worker.registerActivitiesImplementations(

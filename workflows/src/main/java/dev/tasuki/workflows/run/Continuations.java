@@ -35,14 +35,23 @@ final class Continuations {
    */
   private static final long PATIENCE = 2_000;
 
-  private static final int COMPRESSION = 10;
+  /** Packing a larger state would hold up the workflow task. */
+  private static final int MOST_PACKED = 10_000_000;
+
+  /** This leaves room for the answers that arrive while the run drains. */
+  private static final int LIGHT_WHEN_PACKED = LIGHT / 2;
 
   /** The calls of loop items share activities, so a short history can still take long to replay. */
   private static final int MOST_HEARD_WITH_LOOPS = 600;
 
+  private final boolean hasPayloadStore;
   private long ripe;
   private int heard;
   private boolean cancelled;
+
+  Continuations(boolean hasPayloadStore) {
+    this.hasPayloadStore = hasPayloadStore;
+  }
 
   /** The SDK closes a cancelled run instead of letting it go on as new: its undo would be lost. */
   void hear(Event event) {
@@ -84,11 +93,18 @@ final class Continuations {
     return true;
   }
 
-  /** The size after compression could differ in a replay, so this assumes the usual ratio. */
-  private static boolean isHeavy(RunMemory memory) {
-    return memory.isCarriedPacked()
-        ? PackedJson.json(memory).length > (long) LIGHT * COMPRESSION
-        : Json.write(memory).length() > LIGHT;
+  private boolean isHeavy(RunMemory memory) {
+    if (!memory.isCarriedPacked()) {
+      return Json.write(memory).length() > LIGHT;
+    }
+    byte[] json = PackedJson.json(memory);
+    if (json.length <= LIGHT_WHEN_PACKED || json.length > MOST_PACKED) {
+      return json.length > MOST_PACKED;
+    }
+    // The worker of a replay may have other settings, or compress differently.
+    return Workflow.sideEffect(
+        Boolean.class,
+        () -> !hasPayloadStore && PackedJson.pack(json).length() > LIGHT_WHEN_PACKED);
   }
 
   /** Ends this execution; nothing after it runs. */

@@ -66,8 +66,8 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   private final SortedSet<String> alone = new TreeSet<>();
 
   private final LiveLines lines = new LiveLines();
-  private final Continuations succession = new Continuations();
   private final WaitingMemo waiting = new WaitingMemo();
+  private final Continuations succession;
   private final Signatures signatures;
   private final RunWatcher watcher;
   private final Locale language;
@@ -88,8 +88,10 @@ public final class RunbookWorkflow implements DynamicWorkflow {
       Signatures signatures,
       RunWatcher watcher,
       Function<Started, RunJournal> journalOf,
+      boolean hasPayloadStore,
       Locale language,
       ZoneId zone) {
+    this.succession = new Continuations(hasPayloadStore);
     this.language = language;
     this.zone = zone;
     this.signatures = signatures;
@@ -115,7 +117,8 @@ public final class RunbookWorkflow implements DynamicWorkflow {
    *     that a replay repeats asks it
    */
   public static void register(Worker worker, Verifier verifier) {
-    register(worker, verifier, RunWatcher.NOBODY, Journal.NONE, Locale.ENGLISH, ZoneOffset.UTC);
+    register(
+        worker, verifier, RunWatcher.NOBODY, Journal.NONE, false, Locale.ENGLISH, ZoneOffset.UTC);
   }
 
   /**
@@ -130,6 +133,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
       Verifier verifier,
       RunWatcher watcher,
       Journal journal,
+      boolean hasPayloadStore,
       Locale language,
       ZoneId zone) {
     Signatures signatures = new Signatures(verifier, journal);
@@ -141,6 +145,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
                 signatures,
                 watcher,
                 run -> new RunJournal(journal, verifier, run),
+                hasPayloadStore,
                 language,
                 zone),
         WorkflowImplementationOptions.getDefaultInstance());
@@ -163,6 +168,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
                   new Signatures(none, Journal.NONE),
                   RunWatcher.NOBODY,
                   _ -> RunJournal.none(),
+                  false,
                   Locale.ENGLISH,
                   ZoneOffset.UTC);
           views.accept(items -> run.started.noted(run.interpreter().viewWhenStopped(items)));

@@ -34,9 +34,11 @@ import io.temporal.client.WorkflowStub;
 import io.temporal.common.WorkflowExecutionHistory;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -51,23 +53,27 @@ final class ContinuedRunTest extends OnTestServer {
   private static final PinnedRunbook LONG =
       SampleRunbooks.of(
           gated(action("first", "drain")),
-          set("nodes", nodes()),
-          new Step.Loop(
-              head("each", OnFailure.HOLD),
-              new Expression("vars.nodes"),
-              "node",
-              20,
-              NODES,
-              1,
-              List.of(with(action("cordon", "cordon"), "node", "n${node}")),
-              Cover.NONE,
-              Optional.empty(),
-              OnTimeout.HOLD),
+          set("nodes", nodes(NODES)),
+          each(20),
           pause("7d"),
           gated(action("last", "drain")));
 
-  private static String nodes() {
-    return IntStream.range(0, NODES)
+  private static Step.Loop each(int atMost) {
+    return new Step.Loop(
+        head("each", OnFailure.HOLD),
+        new Expression("vars.nodes"),
+        "node",
+        atMost,
+        NODES,
+        1,
+        List.of(with(action("cordon", "cordon"), "node", "n${node}")),
+        Cover.NONE,
+        Optional.empty(),
+        OnTimeout.HOLD);
+  }
+
+  private static String nodes(int count) {
+    return IntStream.range(0, count)
         .mapToObj(String::valueOf)
         .collect(Collectors.joining(",", "[", "]"));
   }
@@ -110,6 +116,24 @@ final class ContinuedRunTest extends OnTestServer {
         .map(RunView::state)
         .contains(RunState.DONE);
     assertThat(executions()).as("executions of the run").isGreaterThan(1);
+  }
+
+  @Test
+  void aLoopWhoseOutputsCannotBeCarriedWithoutAStoreEndsInItsFirstExecution() throws Exception {
+    Random random = new Random(1);
+    handlers.meanwhile(
+        "cordon",
+        () -> {
+          byte[] noise = new byte[2_000];
+          random.nextBytes(noise);
+          handlers.answer("cordon", "text", Base64.getEncoder().encodeToString(noise));
+        });
+
+    start(SampleRunbooks.of(set("nodes", nodes(620)), each(1)), ID, true);
+
+    assertThat(stub(ID).getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
+    assertThat(handlers.acted).hasSize(620).doesNotHaveDuplicates();
+    assertThat(executions()).isEqualTo(1);
   }
 
   /** How many there were; each replays. */

@@ -101,7 +101,7 @@ public abstract class OnTestServer {
 
   private static Worker register(Worker worker, Verifier verifier, Journal journal) {
     RunbookWorkflow.register(
-        worker, verifier, RunWatcher.NOBODY, journal, Locale.ENGLISH, ZoneOffset.UTC);
+        worker, verifier, RunWatcher.NOBODY, journal, false, Locale.ENGLISH, ZoneOffset.UTC);
     worker.registerWorkflowImplementationTypes(FinalUpdate.class);
     FairLock.register(worker, Locale.ENGLISH);
     worker.registerActivitiesImplementations(new TestWatch());

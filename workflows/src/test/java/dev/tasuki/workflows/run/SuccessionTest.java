@@ -18,7 +18,7 @@ class SuccessionTest {
   @ParameterizedTest
   @CsvSource({"3, 900, 19, false", "3, 900, 20, true", "3, 20000, 5, true", "2, 900, 40, false"})
   void aRunWithChildrenGoesOnOnceItsHistoryIsFull(int rules, long events, long mib, boolean due) {
-    assertThat(new Continuations().due(events, mib << 20, memory(rules), true)).isEqualTo(due);
+    assertThat(new Continuations(false).due(events, mib << 20, memory(rules), true)).isEqualTo(due);
   }
 
   @ParameterizedTest
@@ -26,7 +26,7 @@ class SuccessionTest {
   void aHeavyRunThatWasPutOffGoesOnOnceItsHistoryIsFull(long mib, boolean due) {
     RunMemory heavy = memory(3);
     heavy.addNote(Text.unkeyed("x".repeat(1_000_000)));
-    Continuations succession = new Continuations();
+    Continuations succession = new Continuations(false);
     assertThat(succession.due(500, 5 << 20, heavy, false)).isFalse();
     assertThat(succession.due(900, mib << 20, heavy, false)).isEqualTo(due);
   }
