@@ -157,7 +157,7 @@ public final class CalledFiles {
     String expanded = expanded(value);
     variables.put(name, expanded);
     if (name.equals("PATH")) {
-      Stream.of(expanded.split(":"))
+      Stream.of(expanded.split(":", -1))
           .filter(entry -> !entry.contains("$"))
           .forEach(entry -> add(entry + "/*"));
     }
@@ -225,7 +225,7 @@ public final class CalledFiles {
     } else if (!LOOKS_ONLY.matcher(name).matches() || passesOn(name, command)) {
       arguments.stream()
           .filter(it -> !it.matches("(?s).*[(`].*"))
-          .flatMap(it -> Stream.of(expanded(it).split("[\\s=]+")))
+          .flatMap(it -> Stream.of(expanded(it).split("[\\s=]+", -1)))
           .filter(SCRIPT_FILE.asMatchPredicate())
           .forEach(this::add);
     }

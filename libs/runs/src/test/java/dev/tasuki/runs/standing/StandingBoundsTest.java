@@ -225,8 +225,8 @@ final class StandingBoundsTest {
       """)
   void stepsAtOnePlaceShareAnObjectButAStepThatComesAgainCountsAgain(String calls, int objects) {
     List<String> keys =
-        Stream.of(calls.split(", "))
-            .map(call -> call.split(" "))
+        Stream.of(calls.split(", ", -1))
+            .map(call -> call.split(" ", -1))
             .flatMap(
                 call ->
                     new BoundedChange(
