@@ -56,8 +56,12 @@ public interface Runbooks {
    * @throws RunbookException {@code RUNBOOK_UNKNOWN}
    */
   default StartableRunbook get(String id) {
-    return find(id)
-        .orElseThrow(() -> new RunbookException(RunbookError.RUNBOOK_UNKNOWN, whyMissing(id)));
+    return find(id).orElseThrow(() -> unknown(id));
+  }
+
+  /** Says why no runbook of this id is loaded. */
+  default RunbookException unknown(String id) {
+    return new RunbookException(RunbookError.RUNBOOK_UNKNOWN, whyMissing(id));
   }
 
   /** Whether it is a shipped runbook that the setting {@code shipped} leaves out. */

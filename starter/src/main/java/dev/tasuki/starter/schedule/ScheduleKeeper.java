@@ -61,13 +61,13 @@ public final class ScheduleKeeper {
       return;
     }
     SortedMap<String, WantedSchedule> all = wanted.all();
-    if (!all.isEmpty()) {
+    if (!all.isEmpty() || wanted.mayLackAny()) {
       ifAny.run();
     }
     // Without a commit in force, the team's runbooks are unknown, and not gone.
     boolean complete = runbooks.leftOut().isEmpty() && !runbooks.state().lacksFiles();
     List<Adjustment> needed =
-        temporal.plan(all, complete, now).stream()
+        temporal.plan(all, complete, wanted::isLeftOut, now).stream()
             .filter(one -> one.operation() != Operation.KEEP)
             .toList();
     needed.forEach(this::apply);

@@ -45,6 +45,10 @@ final class ScheduleLogs {
   }
 
   ScheduleLog of(WantedSchedule schedule) {
+    return of(schedule.id());
+  }
+
+  ScheduleLog of(String schedule) {
     return find(idOf(schedule))
         .flatMap(it -> Memos.read(it, ScheduleLogWorkflow.MEMO, ScheduleLog.class))
         .orElse(ScheduleLog.EMPTY);
@@ -167,7 +171,7 @@ final class ScheduleLogs {
   private void send(WantedSchedule schedule, ScheduleLog log, String signal, Object report) {
     WorkflowOptions options =
         WorkflowOptions.newBuilder()
-            .setWorkflowId(idOf(schedule))
+            .setWorkflowId(idOf(schedule.id()))
             .setTaskQueue(TaskQueues.STARTER)
             .setMemo(Map.of(ScheduleLogWorkflow.MEMO, log))
             .build();
@@ -177,7 +181,7 @@ final class ScheduleLogs {
               .newUntypedWorkflowStub(ScheduleLogWorkflow.TYPE, options)
               .signalWithStart(signal, new Object[] {report}, new Object[] {schedule.id(), log});
     } catch (RuntimeException e) {
-      throw TemporalFailures.ofServer(e, idOf(schedule));
+      throw TemporalFailures.ofServer(e, idOf(schedule.id()));
     }
   }
 
@@ -192,7 +196,7 @@ final class ScheduleLogs {
     }
   }
 
-  private static String idOf(WantedSchedule schedule) {
-    return ScheduleLogWorkflow.TYPE + ":" + schedule.name();
+  private static String idOf(String schedule) {
+    return ScheduleLogWorkflow.TYPE + ":" + schedule.substring(WantedSchedule.PREFIX.length());
   }
 }

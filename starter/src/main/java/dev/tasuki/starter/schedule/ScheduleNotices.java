@@ -68,7 +68,7 @@ public final class ScheduleNotices implements ScheduleLogWorkflow.Steps {
           new OwnerNotice(
               chat,
               target,
-              result.succeeded() ? List.of() : List.of(owner),
+              result.succeeded() || owner.isEmpty() ? List.of() : List.of(owner),
               title(schedule, result),
               lines(schedule, owner, result, before),
               link);
@@ -85,10 +85,13 @@ public final class ScheduleNotices implements ScheduleLogWorkflow.Steps {
     return chats;
   }
 
-  /** The target's owner takes the place of a group that this installation does not have. */
+  /**
+   * The target's owner takes the place of a group that this installation does not have. Empty if
+   * the runbook is not loaded, and has no target with an owner.
+   */
   private String owner(WantedSchedule schedule, Target target) {
     String written =
-        runbooks.find(schedule.runbook()).orElseThrow().on(target).definition().owner();
+        runbooks.find(schedule.runbook()).map(it -> it.on(target).definition().owner()).orElse("");
     String group = configuration.people().roles().getOrDefault(written, written);
     return configuration.people().groups().containsKey(group) || target.owner().isEmpty()
         ? group
@@ -112,7 +115,10 @@ public final class ScheduleNotices implements ScheduleLogWorkflow.Steps {
   private static List<Text> lines(
       WantedSchedule schedule, String owner, ScheduleResult result, ScheduleLog before) {
     String time = ScheduleSummary.time(result.at(), schedule.when().zone());
-    Text which = Text.of("scheduled.which", schedule.name(), owner);
+    Text which =
+        owner.isEmpty()
+            ? Text.of("scheduled.which-unowned", schedule.name())
+            : Text.of("scheduled.which", schedule.name(), owner);
     if (result.succeeded()) {
       return List.of(Text.of("scheduled.succeeded", time, before.problems().starts()), which);
     }

@@ -1,6 +1,9 @@
 package dev.tasuki.starter.schedule;
 
+import dev.tasuki.runbook.definition.Schedule;
+import dev.tasuki.runbook.trigger.ScheduleTimes;
 import dev.tasuki.values.message.Text;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -21,6 +24,27 @@ public record ScheduleObservation(
     String times,
     boolean paused,
     Optional<Text> refusal) {
+
+  /**
+   * Its times as they were written; empty if they cannot be read, since they come from Temporal.
+   */
+  Optional<Schedule> when() {
+    int zone = times.lastIndexOf(' ');
+    try {
+      Schedule when =
+          new Schedule(
+              times.substring(0, Math.max(0, zone)),
+              times.substring(zone + 1),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              false);
+      var _ = ScheduleTimes.of(when);
+      return Optional.of(when);
+    } catch (IllegalArgumentException | DateTimeException _) {
+      return Optional.empty();
+    }
+  }
 
   boolean expectsSameStarts(ScheduleObservation other) {
     return created.equals(other.created)

@@ -62,11 +62,12 @@ public final class SchedulePlanApplication {
   private static boolean plan(
       TasukiConfiguration configuration, Runbooks runbooks, Locale language, Consumer<String> out) {
     Instant now = Instant.now();
-    SortedMap<String, WantedSchedule> wanted =
-        new WantedSchedules(configuration, runbooks, Clock.systemUTC()).all();
+    WantedSchedules written = new WantedSchedules(configuration, runbooks, Clock.systemUTC());
+    SortedMap<String, WantedSchedule> wanted = written.all();
     WorkflowServiceStubs stubs = TemporalConnection.open(configuration, Secrets.ofThisProcess());
     List<TemporalSchedules.Adjustment> plan =
-        new TemporalSchedules(stubs, configuration).plan(wanted, runbooks.leftOut().isEmpty(), now);
+        new TemporalSchedules(stubs, configuration)
+            .plan(wanted, runbooks.leftOut().isEmpty(), written::isLeftOut, now);
     for (TemporalSchedules.Adjustment one : plan) {
       out.accept(
           Text.of(

@@ -1,6 +1,7 @@
 package dev.tasuki.starter.schedule;
 
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runbook.definition.Schedule;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToDoubleFunction;
 import org.slf4j.Logger;
@@ -61,6 +63,7 @@ public final class ScheduleWatch {
     if (clock.instant().isBefore(next)) {
       return;
     }
+    wanted.refuseLeftOut(wanted.mayLackAny() ? lastTimesOfLeftOut() : Map.of());
     List<WantedSchedule> all =
         wanted.all().values().stream().filter(WantedSchedule::hasLog).toList();
     seen.keySet().retainAll(all.stream().map(WantedSchedule::id).toList());
@@ -68,6 +71,18 @@ public final class ScheduleWatch {
     overdue.register(rows(all, Seen::overdueSeconds));
     all.forEach(this::lookAt);
     next = clock.instant().plus(BETWEEN);
+  }
+
+  private Map<String, Schedule> lastTimesOfLeftOut() {
+    Map<String, Schedule> times = new TreeMap<>();
+    for (String id : temporal.ids().stream().filter(wanted::isLeftOut).toList()) {
+      logs.of(id)
+          .observed()
+          .filter(last -> !last.paused())
+          .flatMap(ScheduleObservation::when)
+          .ifPresent(when -> times.put(id, when));
+    }
+    return times;
   }
 
   private void lookAt(WantedSchedule schedule) {

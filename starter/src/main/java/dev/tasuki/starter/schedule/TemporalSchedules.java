@@ -32,6 +32,7 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Manages Tasuki's schedules in Temporal. Schedules without Tasuki's id prefix are never touched.
@@ -65,8 +66,14 @@ final class TemporalSchedules {
   /**
    * Changes nothing. One that is refused stays as it is, so that its pause is not lost. So does a
    * paused one while the library is not {@code whole}: its file may be the one with errors.
+   *
+   * @param leftOut whether the runbook of a schedule is missing for that reason
    */
-  List<Adjustment> plan(SortedMap<String, WantedSchedule> wanted, boolean whole, Instant now) {
+  List<Adjustment> plan(
+      SortedMap<String, WantedSchedule> wanted,
+      boolean whole,
+      Predicate<String> leftOut,
+      Instant now) {
     List<Adjustment> plan = new ArrayList<>();
     wanted.values().stream()
         .filter(one -> one.refusal().isEmpty())
@@ -74,6 +81,7 @@ final class TemporalSchedules {
     for (String id : ids()) {
       // The list is a moment behind.
       if (!wanted.containsKey(id)
+          && !leftOut.test(id)
           && describe(id)
               .filter(there -> whole || !there.getSchedule().getState().getPaused())
               .isPresent()) {
@@ -167,7 +175,7 @@ final class TemporalSchedules {
     return call(Status.Code.NOT_FOUND, to -> to.patchSchedule(request)).isPresent();
   }
 
-  private Set<String> ids() {
+  Set<String> ids() {
     Set<String> ids = new TreeSet<>();
     ByteString next = ByteString.EMPTY;
     do {

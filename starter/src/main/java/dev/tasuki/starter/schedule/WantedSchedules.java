@@ -24,20 +24,26 @@ import dev.tasuki.values.json.Json;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Reads the schedules out of the runbooks and tasuki.yml. Nothing in Temporal has a say in it. */
+/**
+ * Reads the schedules out of the runbooks and tasuki.yml. Nothing in Temporal has a say in what
+ * starts.
+ */
 @Singleton
 final class WantedSchedules {
   private final TasukiConfiguration configuration;
   private final Runbooks runbooks;
   private final ConfiguredTargets targets;
   private final Clock clock;
+  private volatile List<WantedSchedule> leftOut = List.of();
 
   WantedSchedules(TasukiConfiguration configuration, Runbooks runbooks, Clock clock) {
     this.configuration = configuration;
@@ -60,6 +66,7 @@ final class WantedSchedules {
         }
       }
     }
+    leftOut.stream().filter(it -> isLeftOut(it.id())).forEach(it -> all.put(it.id(), it));
     configuration
         .readiness()
         .ifPresent(
@@ -75,6 +82,44 @@ final class WantedSchedules {
                         Optional.empty(),
                         Optional.empty())));
     return all;
+  }
+
+  boolean mayLackAny() {
+    return !configuration.isLocalRun() && !runbooks.leftOut().isEmpty();
+  }
+
+  /** Whether the runbook of a schedule in Temporal may be in a file that has errors. */
+  boolean isLeftOut(String id) {
+    List<String> parts = parts(id);
+    return mayLackAny() && parts.size() == 3 && runbooks.find(parts.getFirst()).isEmpty();
+  }
+
+  /** The runbook, the target and the hash. */
+  private static List<String> parts(String id) {
+    return List.of(id.substring(WantedSchedule.PREFIX.length()).split(":", 3));
+  }
+
+  /**
+   * Lists such schedules as refused, so that they do not stop unnoticed.
+   *
+   * @param lastTimes by their ids
+   */
+  void refuseLeftOut(Map<String, Schedule> lastTimes) {
+    List<WantedSchedule> refused = new ArrayList<>();
+    lastTimes.forEach(
+        (id, when) -> {
+          List<String> parts = parts(id);
+          refused.add(
+              new WantedSchedule(
+                  id,
+                  parts.getFirst(),
+                  parts.get(1),
+                  "",
+                  when,
+                  Optional.empty(),
+                  Optional.of(runbooks.unknown(parts.getFirst()))));
+        });
+    leftOut = List.copyOf(refused);
   }
 
   /** Whether this variant is the one for the schedule's target. */
