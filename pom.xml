@@ -812,7 +812,6 @@
                 <googleJavaFormat>
                   <version>${google-java-format.version}</version>
                 </googleJavaFormat>
-                <removeUnusedImports/>
               </java>
             </configuration>
           </plugin>
