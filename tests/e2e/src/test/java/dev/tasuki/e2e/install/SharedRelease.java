@@ -27,7 +27,8 @@ public final class SharedRelease {
   /** Options for a JVM that lives for a minute. The two sizes spare it full collections. */
   public static final String QUICK_JVM =
       "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m"
-          + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
+          + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
+          + " -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=524288";
 
   /** What its launcher needs in a test. */
   public static final Map<String, String> VARIABLES =
