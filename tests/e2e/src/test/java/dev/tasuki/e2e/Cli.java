@@ -4,6 +4,7 @@ import dev.tasuki.cli.Tasuki;
 import dev.tasuki.cli.Terminal;
 import dev.tasuki.configuration.installation.ClassArchive;
 import dev.tasuki.configuration.installation.Installation;
+import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.processes.ProgramOutput;
@@ -12,6 +13,8 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -34,6 +37,17 @@ public record Cli(Sandbox sandbox, String person) {
   private static final Pattern NEEDS_A_PROCESS =
       Pattern.compile(
           "(alerts (coverage|test)|demo|diagnose|doctor|init|mcp|run|schedules plan|server|setup|starter|test|tools|up|worker)( |$)");
+
+  /** These have the class path of the worker or the starter. */
+  private static final List<Program> BORROWERS =
+      List.of(
+          Program.WORKER_DOCTOR,
+          Program.DIAGNOSE,
+          Program.STARTER_DOCTOR,
+          Program.NAMESPACE_SETUP,
+          Program.ALERT_SIMULATION,
+          Program.ALERT_COVERAGE,
+          Program.SCHEDULE_PLAN);
 
   /** What it prints; its exit code tells how the run stands. */
   public String say(String... arguments) {
@@ -121,13 +135,32 @@ public record Cli(Sandbox sandbox, String person) {
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().put("LC_ALL", "C.UTF-8");
-    // What it starts runs too seldom here to make up for writing an archive of its classes.
+    // What it starts runs too seldom here to make up for writing an archive of its classes. It
+    // borrows that of a sandbox's worker or starter, which is for compact object headers.
+    BORROWERS.forEach(Cli::lendClassArchive);
     builder
         .environment()
         .put(
             "JAVA_OPTS",
-            "-XX:-AutoCreateSharedArchive -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote");
+            "-XX:-AutoCreateSharedArchive -XX:+UseCompactObjectHeaders"
+                + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote");
     builder.environment().putAll(variables);
     return builder;
+  }
+
+  /** Without the archive, the program is only slower. */
+  private static void lendClassArchive(Program program) {
+    Path lent =
+        TestingTasuki.home().resolve(program.module() + "/target/cds/" + program.module() + ".jsa");
+    Path link = lent.resolveSibling(program.name().toLowerCase(Locale.ROOT) + ".jsa");
+    if (Files.exists(lent) && !Files.exists(link)) {
+      try {
+        Files.createSymbolicLink(link, lent.getFileName());
+      } catch (FileAlreadyExistsException e) {
+        System.out.println("Another test has just made " + e.getFile());
+      } catch (IOException e) {
+        throw new UncheckedIOException("cannot make " + link, e);
+      }
+    }
   }
 }
