@@ -25,7 +25,8 @@ def install(folder: Path) -> None:
     """Makes a virtual environment with Ansible, kubernetes.core and its client."""
     python = folder / "bin" / "python"
     subprocess.run([sys.executable, "-m", "venv", "--clear", folder], check=True)
-    options = ["--quiet", "--disable-pip-version-check", "--require-hashes", "--no-compile"]
+    options = ["--quiet", "--disable-pip-version-check", "--no-compile"]
+    options += ["--no-deps", "--require-hashes"]
     subprocess.run([python, "-m", "pip", "install", *options, "-r", PINS], check=True)
     # Compiling the other collections would take minutes.
     unused = "/ansible_test/|/ansible_collections/(?!kubernetes/core/plugins/)"

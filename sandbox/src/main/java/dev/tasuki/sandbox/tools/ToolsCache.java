@@ -261,6 +261,8 @@ public final class ToolsCache {
             "--no-input",
             "--progress-bar",
             "off",
+            // The file pins every package. Pip 23 would look for newer ones that have extras.
+            "--no-deps",
             "--require-hashes",
             "-r",
             pinned.toString()),
