@@ -27,6 +27,7 @@ public final class StepTitles {
           Map.entry("retry.repeats", List.of(1)),
           Map.entry("result.items", List.of(0)),
           Map.entry("result.step", List.of(0)),
+          Map.entry("rerun.whole-loop", List.of(0)),
           Map.entry("retry.undo-keeps-input", List.of(1)),
           Map.entry("older-rules.rollback", List.of(0)),
           Map.entry("turn.unknown-outcome", List.of(0)),
