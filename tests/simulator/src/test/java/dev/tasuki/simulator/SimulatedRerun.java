@@ -60,7 +60,9 @@ record SimulatedRerun(SimulatedTemporal temporal, String first, Rerun failed) {
     Set<String> unknown =
         temporal.latest(first).interpreter().view().changes().stream()
             .filter(it -> it.outcome().equals(ChangeTry.UNKNOWN))
-            .flatMap(it -> inItem(new StepId(first, it.path())).stream())
+            .map(it -> new StepId(first, it.path()))
+            .filter(it -> !temporal.scene.statements.retriedInDoubt.contains(it))
+            .flatMap(it -> inItem(it).stream())
             .map(ItemStep::key)
             .collect(Collectors.toSet());
     for (ItemStep step : repeated) {

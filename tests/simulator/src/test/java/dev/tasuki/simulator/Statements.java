@@ -53,6 +53,9 @@ final class Statements {
   /** The steps with an unknown outcome at which a responder has ordered a rollback. */
   final Set<StepId> givenUp = new HashSet<>();
 
+  /** The steps that a responder has retried when last asked about their unknown outcome. */
+  final Set<StepId> retriedInDoubt = new HashSet<>();
+
   private final Set<Effect> dealtWith = new HashSet<>();
   private final Scene scene;
 
@@ -80,8 +83,16 @@ final class Statements {
     if (held.code().equals(RunbookError.UNDO_VALUES_UNKNOWN.id())) {
       step.undoes().ifPresent(askedForValues::add);
     }
+    if (held.unknown()) {
+      retriedInDoubt.remove(step);
+    }
     switch (command) {
-      case RETRY, RETRY_WITH_OTHER_INPUT -> retried(step, held);
+      case RETRY, RETRY_WITH_OTHER_INPUT -> {
+        if (held.unknown()) {
+          retriedInDoubt.add(step);
+        }
+        retried(step, held);
+      }
       case SKIP -> {
         if (!held.unknown()) {
           skipped.add(step.run());
