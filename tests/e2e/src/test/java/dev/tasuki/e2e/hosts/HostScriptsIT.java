@@ -242,7 +242,7 @@ final class HostScriptsIT {
 
   @OnlyInLongSuite
   @Test
-  void aRunThatHasForgottenItsReservationAsksAndStartsNoSecondScriptBesideTheFirst() {
+  void aRunThatHasForgottenItsReservationStartsNoSecondScriptAndStopsTheFirstWhenAborted() {
     AppendingRun run = begin("append-line").runUntil(AFTER);
     world.resetBefore(run.id(), "script.run/reserve");
     run.approveIfAsked();
@@ -252,8 +252,16 @@ final class HostScriptsIT {
     world.retry(run.id(), held);
     run.approveIfAsked();
     assertThat(world.awaitHeld(run.id()).why()).contains("is still running");
+    assertThat(run.isStalling()).isTrue();
+
+    world.runs.abort(run.id());
+    var _ =
+        world.runs.await(
+            run.id(),
+            "has stopped the script",
+            view -> view.open().held().stream().anyMatch(it -> it.why().contains("been stopped")));
+    assertThat(run.isStalling()).isFalse();
     run.assertLines(1);
-    run.unstall();
   }
 
   /** The waves end after 1, 5, 14, 23, 32, 41 and 50 hosts. */

@@ -18,12 +18,14 @@ import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.state.CleanUpMemory;
 import dev.tasuki.workflows.interpreter.state.CleanUpMemory.Stage;
+import dev.tasuki.workflows.interpreter.state.Hold;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -180,6 +182,14 @@ final class CleanUpCalls {
       StepMemory step = run.step(node(item));
       step.inputs.continueFrom(
           step.inputs.hint().map(hint -> Json.tree(LiveLine.addTo(hint, Text.EMPTY))));
+      if (item.call().execution().equals(Optional.of(Execution.FORGOTTEN))
+          && step.holds.current().filter(it -> it.kind() == Hold.Kind.UNKNOWN).isPresent()) {
+        Text why =
+            Text.of(
+                "run.unknown", run.templates.label(node(item)), Text.of("execution.none-running"));
+        step.say(why);
+        step.holds.reword(why);
+      }
     }
   }
 

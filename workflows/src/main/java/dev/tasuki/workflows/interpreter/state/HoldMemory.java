@@ -2,6 +2,7 @@ package dev.tasuki.workflows.interpreter.state;
 
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.util.Optional;
 
@@ -38,6 +39,22 @@ public final class HoldMemory {
   void open(Hold why) {
     hold = Optional.of(why);
     holds = why.revision();
+  }
+
+  /** Keeps the revision, so that a command which a responder is just sending still counts. */
+  public void reword(Text why) {
+    hold =
+        hold.map(
+            it ->
+                new Hold(
+                    it.revision(),
+                    it.kind(),
+                    it.code(),
+                    why.english(),
+                    it.unknown(),
+                    it.ways(),
+                    it.since(),
+                    why));
   }
 
   public void close() {
