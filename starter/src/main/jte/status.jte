@@ -17,13 +17,13 @@
         <h2>${words.text(stopped ? "web.status.stopped" : unknown ? "web.status.unknown" : "web.status.running")}</h2>
         @if(page.everythingPaused().isPresent())
           !{var pause = page.everythingPaused().get();}
-          <p>${pause.by()}, ${words.time(pause.since())}: ${pause.reason()}</p>
-          <p class="muted">${words.text("web.status.resumers", pause.resumedBy().size(), pause.scope().resumers())} ${String.join(", ", pause.resumedBy())}</p>
+          <p>${pause.by()}, ${words.time(pause.since())}: ${words.said(pause.reasonText())}</p>
+          <p class="muted">${words.text("web.status.resumers", pause.resumedBy().size(), pause.resumers())} ${String.join(", ", pause.resumedBy())}</p>
         @else
           <p class="muted">${words.text(stopped ? "web.status.lost" : "web.status.running.about")}</p>
         @endif
       </div>
-      @template.parts.actions(visit = visit, forms = stopped ? forms.resume(SwitchScope.EVERYTHING, "") : forms.killSwitch())
+      @template.parts.actions(visit = visit, forms = stopped ? forms.resume(SwitchScope.EVERYTHING, page.everythingPaused().map(it -> it.name()).orElse("")) : forms.killSwitch())
     </section>
     <div class="pairs">
       @template.status.switches(visit = visit, page = page)

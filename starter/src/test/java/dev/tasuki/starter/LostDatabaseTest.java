@@ -189,6 +189,7 @@ final class LostDatabaseTest {
         it.telemetry(),
         it.databases(),
         it.ownActions(),
-        it.workflows());
+        it.workflows(),
+        Optional.empty());
   }
 }

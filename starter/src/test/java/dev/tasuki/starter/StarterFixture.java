@@ -375,7 +375,8 @@ final class StarterFixture implements AutoCloseable {
         TelemetrySettings.NONE,
         new TreeMap<>(),
         OwnActions.NONE,
-        new TreeMap<>());
+        new TreeMap<>(),
+        Optional.empty());
   }
 
   static Keys keys() {

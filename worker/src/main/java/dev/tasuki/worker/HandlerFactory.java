@@ -85,6 +85,7 @@ import dev.tasuki.worker.pause.FreezeCalendar;
 import dev.tasuki.worker.pause.PauseMemory;
 import dev.tasuki.worker.pause.SwitchWatch;
 import dev.tasuki.worker.pause.TemporalSwitchboard;
+import dev.tasuki.workflows.failover.SideWatch;
 import dev.tasuki.workflows.pause.recovery.SwitchesRecovery;
 import dev.tasuki.workflows.run.TaskQueues;
 import io.micronaut.context.annotation.Bean;
@@ -102,6 +103,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Creates the action handlers, with one client for each cluster and account. */
 @Factory
@@ -194,12 +196,14 @@ final class HandlerFactory {
       Secrets secrets,
       Journal journal,
       Verifier verifier,
-      WorkflowClient client) {
+      WorkflowClient client,
+      SideWatch side) {
     InstantSource clock = InstantSource.system();
     SwitchboardCopies copies = JournalledSwitches.of(configuration, secrets, journal, clock);
     return new SwitchWatch(
         new TemporalSwitchboard(
             new SwitchesRecovery(client, configuration, copies, payloads.store(), clock)),
+        side,
         new PauseMemory(verifier),
         new FreezeCalendar(List.copyOf(configuration.freezes().values()), verifier, clock),
         new StepTargets(configuration)::find,
@@ -231,6 +235,7 @@ final class HandlerFactory {
       IncidentsOfRuns incidents,
       LoadedPlugins plugins,
       WorkerStanding standing,
+      SideWatch side,
       MoreHands more) {
     Optional<PayloadStore> store = payloads.payloads();
     PodWorks works = new PodWorks(configuration.pods(), store);
@@ -276,7 +281,8 @@ final class HandlerFactory {
       announcer =
           Optional.of(
               counts.counted(
-                  new Announcer(api, announcing(configuration, slack.get()), around, routing)));
+                  new Announcer(
+                      api, announcing(configuration, slack.get(), side), around, routing)));
       engine.add(
           counts.counted(new TellOfBreaker(api, slack.get().channel(), configuration.language())));
     }
@@ -376,17 +382,15 @@ final class HandlerFactory {
   }
 
   private static Announcer.Settings announcing(
-      TasukiConfiguration configuration, SlackConfiguration slack) {
+      TasukiConfiguration configuration, SlackConfiguration slack, SideWatch side) {
     return new Announcer.Settings(
         view -> slack.routing().of(view.runbook(), view.target(), slack.channel()),
         channel -> slack.routing().language(channel).orElse(configuration.language()),
         announcement ->
             Activity.getExecutionContext().getInfo().getAttempt() == 1
-                && configuration
-                    .worker()
-                    .restoredAt()
-                    .filter(announcement.view().start().at()::isBefore)
-                    .isEmpty(),
+                && Stream.of(configuration.worker().restoredAt(), side.lastFailover())
+                    .flatMap(Optional::stream)
+                    .noneMatch(announcement.view().start().at()::isBefore),
         InstantSource.system());
   }
 }

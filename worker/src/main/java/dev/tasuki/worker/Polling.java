@@ -4,6 +4,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.worker.pause.SwitchWatch;
+import dev.tasuki.workflows.failover.SideWatch;
 import dev.tasuki.workflows.namespace.TemporalCheckup;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -39,6 +40,7 @@ final class Polling {
   private final WorkerFactory workers;
   private final Warmup warmup;
   private final SwitchWatch switches;
+  private final SideWatch side;
   private final RecentCalls calls;
   private final ScheduledExecutorService watch =
       Executors.newSingleThreadScheduledExecutor(
@@ -51,6 +53,8 @@ final class Polling {
     STARTING,
     UNREACHABLE,
     POLLING,
+    /** The other side of a failover is active. */
+    STANDBY,
     STOPPING
   }
 
@@ -60,6 +64,7 @@ final class Polling {
       WorkerFactory workers,
       Warmup warmup,
       SwitchWatch switches,
+      SideWatch side,
       RecentCalls calls,
       MeterRegistry meters) {
     this.configuration = configuration;
@@ -67,6 +72,7 @@ final class Polling {
     this.workers = workers;
     this.warmup = warmup;
     this.switches = switches;
+    this.side = side;
     this.calls = calls;
     for (String pool : configuration.worker().pools()) {
       Gauge.builder("tasuki.worker.polling", () -> state == State.POLLING ? 1 : 0)
@@ -92,7 +98,7 @@ final class Polling {
   }
 
   private void look() {
-    if (state == State.POLLING && calls.isAnswered()) {
+    if (state == State.POLLING && calls.isAnswered() && !side.hasStandby()) {
       return;
     }
     try {
@@ -103,12 +109,25 @@ final class Polling {
               DescribeNamespaceRequest.newBuilder()
                   .setNamespace(configuration.temporal().namespace())
                   .build());
-      reached();
+      if (side.standsBy()) {
+        standBy();
+      } else {
+        reached();
+      }
     } catch (StatusRuntimeException e) {
       missed(e.getStatus());
     } catch (RuntimeException e) {
       // The schedule would end silently.
       LOG.error("{}: checking Temporal failed", RunbookError.INTERNAL_ERROR.id(), e);
+    }
+  }
+
+  private void standBy() {
+    if (state != State.STOPPING && state != State.STANDBY) {
+      workers.suspendPolling();
+      outage = Optional.empty();
+      state = State.STANDBY;
+      LOG.info("This worker takes no work: {}", side.standingBy().orElseThrow());
     }
   }
 
@@ -120,6 +139,7 @@ final class Polling {
       workers.start();
       switches.begin(calls::isBusy);
     }
+    workers.resumePolling();
     outage = Optional.empty();
     state = State.POLLING;
     LOG.info(

@@ -7,7 +7,10 @@ import dev.tasuki.journal.store.Journals;
 import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.journal.store.SharedJournal;
 import dev.tasuki.protocol.doctor.PluginsCheckup;
+import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.UsedIds;
+import dev.tasuki.worker.doctor.StandbyParts;
+import dev.tasuki.workflows.failover.SideWatch;
 import dev.tasuki.workflows.namespace.sharing.SharingCheckup;
 import dev.tasuki.workflows.namespace.sharing.SharingWatch;
 import io.micronaut.context.annotation.Bean;
@@ -49,6 +52,17 @@ final class SharedState {
         payloads.store(),
         temporal,
         plugins::failing);
+  }
+
+  @Singleton
+  @Bean(preDestroy = "close")
+  StandbyParts standby(TasukiConfiguration configuration, Secrets secrets) {
+    return new StandbyParts(configuration, secrets);
+  }
+
+  @Singleton
+  SideWatch side(StandbyParts standby, WorkflowServiceStubs temporal, Journal journal) {
+    return standby.side(temporal, journal);
   }
 
   @Singleton

@@ -90,7 +90,8 @@ public final class TemporalHistories implements RunHistories {
         digest(started.getInput()),
         started.hasParentWorkflowExecution()
             ? Optional.of(new ExecutionStart.Parent(parent.getWorkflowId(), parent.getRunId()))
-            : Optional.empty());
+            : Optional.empty(),
+        event.getVersion());
   }
 
   private Optional<ExecutionStart.Input> input(Payloads payloads) {

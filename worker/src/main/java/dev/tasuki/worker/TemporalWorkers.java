@@ -10,6 +10,8 @@ import dev.tasuki.worker.incident.WorkerIncidentActivities;
 import dev.tasuki.worker.lock.WatchOfLock;
 import dev.tasuki.worker.oncall.BoardBeforeActivities;
 import dev.tasuki.workflows.breaker.BreakersOfTarget;
+import dev.tasuki.workflows.failover.HeartbeatOfSide;
+import dev.tasuki.workflows.failover.SideWatch;
 import dev.tasuki.workflows.history.HistoryProtection;
 import dev.tasuki.workflows.incident.LedIncident;
 import dev.tasuki.workflows.lock.FairLock;
@@ -56,6 +58,7 @@ final class TemporalWorkers {
       PayloadStores payloads,
       Verifier verifier,
       OnCallFollower onCall,
+      SideWatch side,
       WorkerCounts counts) {
     int cached = configuration.worker().cachedRuns();
     WorkerFactory factory =
@@ -78,6 +81,8 @@ final class TemporalWorkers {
             verifier,
             counts,
             journal,
+            () ->
+                side.lastFailover().filter(_ -> side.hasStandby() || journal.equals(Journal.NONE)),
             payloads.payloads().isPresent(),
             configuration.language(),
             configuration.zone());
@@ -91,7 +96,8 @@ final class TemporalWorkers {
             FinalUpdate.class, ChoicesOfCluster.class, UnitsOfOrganization.class);
         FairLock.register(worker, configuration.language());
         LedIncident.register(worker, verifier, LedIncident.LONGEST_HISTORY);
-        worker.registerWorkflowImplementationTypes(NoticeMemory.class, TargetCountOfRun.class);
+        worker.registerWorkflowImplementationTypes(
+            NoticeMemory.class, TargetCountOfRun.class, HeartbeatOfSide.class);
         worker.registerActivitiesImplementations(
             new WatchOfLock(client),
             new RunChains(client),

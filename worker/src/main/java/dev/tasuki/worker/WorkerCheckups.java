@@ -22,14 +22,17 @@ import dev.tasuki.protocol.doctor.ExpiryCheckup;
 import dev.tasuki.protocol.doctor.PluginsCheckup;
 import dev.tasuki.protocol.doctor.outbound.Ways;
 import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.worker.doctor.StandbyParts;
 import dev.tasuki.worker.pause.SwitchWatch;
 import dev.tasuki.worker.relay.AlertmanagerRelay;
+import dev.tasuki.workflows.failover.SideHeartbeats;
 import dev.tasuki.workflows.history.HistoryProtection;
 import dev.tasuki.workflows.namespace.AttributesCheckup;
 import dev.tasuki.workflows.namespace.Namespace;
 import dev.tasuki.workflows.namespace.connection.TemporalCredentials;
 import dev.tasuki.workflows.namespace.sharing.SharingWatch;
 import io.micronaut.context.annotation.Context;
+import io.temporal.client.WorkflowClient;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -56,6 +59,7 @@ final class WorkerCheckups {
   private final CheckupRounds needed;
   private final CheckupRounds outbound;
   private final CheckupRounds missed;
+  private final CheckupRounds ofStandby;
   private final SharingWatch sharing;
   private final ConfigurationHealth file;
   private final SwitchWatch switches;
@@ -73,6 +77,8 @@ final class WorkerCheckups {
       HistoryProtection protection,
       Secrets secrets,
       AlertmanagerRelay relay,
+      StandbyParts standby,
+      WorkflowClient client,
       PluginsCheckup plugins) {
     this.relay = relay;
     this.sharing = sharing;
@@ -113,6 +119,9 @@ final class WorkerCheckups {
     others.addAll(expiries);
     expiries.add(ofTemporal);
     this.outbound = new CheckupRounds(checkups, ways.settings(), WorkerCheckups::warn);
+    this.ofStandby =
+        new CheckupRounds(
+            checkups, standby.ofWorker(client, payloads).stream().toList(), WorkerCheckups::warn);
     this.missed = new CheckupRounds(checkups, others, WorkerCheckups::warn);
   }
 
@@ -130,6 +139,7 @@ final class WorkerCheckups {
     needed.begin(OFTEN);
     outbound.beginNow(SELDOM);
     missed.begin(SELDOM);
+    ofStandby.beginNow(SideHeartbeats.EVERY);
   }
 
   double earliestExpiry() {
@@ -162,7 +172,7 @@ final class WorkerCheckups {
   }
 
   private Stream<Diagnosis> wrong(Condition condition) {
-    return Stream.of(needed, outbound, missed)
+    return Stream.of(needed, outbound, missed, ofStandby)
         .flatMap(rounds -> rounds.wrong().stream())
         .filter(one -> one.condition() == condition);
   }
@@ -172,5 +182,6 @@ final class WorkerCheckups {
     needed.close();
     outbound.close();
     missed.close();
+    ofStandby.close();
   }
 }

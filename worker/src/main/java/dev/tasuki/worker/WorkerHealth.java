@@ -22,7 +22,7 @@ record WorkerHealth(
         Stream.concat(polling.outage().stream(), rounds.broken()).map(Diagnosis::line).toList();
     Polling.State state = polling.state();
     return new WorkerHealth(
-        state == Polling.State.POLLING && !missing.isEmpty()
+        (state == Polling.State.POLLING || state == Polling.State.STANDBY) && !missing.isEmpty()
             ? NOT_READY
             : state.name().toLowerCase(Locale.ROOT),
         missing,
@@ -30,8 +30,9 @@ record WorkerHealth(
         rounds.file());
   }
 
-  /** Whether the worker asks for work and can do it. */
+  /** Whether the worker asks for work, or stands by, and can do it. */
   boolean ready() {
-    return status.equals(Polling.State.POLLING.name().toLowerCase(Locale.ROOT));
+    return Stream.of(Polling.State.POLLING, Polling.State.STANDBY)
+        .anyMatch(state -> state.name().equalsIgnoreCase(status));
   }
 }

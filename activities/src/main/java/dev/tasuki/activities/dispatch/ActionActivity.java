@@ -238,18 +238,12 @@ public final class ActionActivity implements DynamicActivity {
           }
         };
     boolean changes = proof == RequiredProof.CHANGE && phase != ActionPhase.PROBE;
-    if (changes || phase == ActionPhase.RESET_CHECK) {
-      resetCheck.refuseIfOpen(handler.contract().name(), call, task);
-    }
-    if (changes) {
-      try {
-        switches.check(change);
-      } catch (RuntimeException e) {
-        throw failures.map(e, new FailureMapper.Progress(name, true, false));
-      }
-    }
+    boolean failedOver =
+        new ChangeAdmission(credentials, switches, resetCheck, failures)
+            .check(handler, phase, task, change, changes);
     try (TemporalAttempt attempt = attempt(handler, call, proven, phase, task, pass)) {
-      AttemptJournal record = new AttemptJournal(journal, handler.contract(), attempt, task);
+      AttemptJournal record =
+          new AttemptJournal(journal, handler.contract(), attempt, task, failedOver);
       try {
         return new HandlerCall<>(
                 handler, attempt, record, answers, new AnswerOffload(task.encoder()))
@@ -303,6 +297,8 @@ public final class ActionActivity implements DynamicActivity {
     if (!sent || facts.repeat() == Repeat.SAFE) {
       credentials.checkBeforeSending(change.call());
       switches.check(change);
+    } else {
+      switches.checkActive();
     }
   }
 

@@ -36,6 +36,10 @@ final class AttemptJournal {
   private final Attempt attempt;
   private final long deadlineNanos;
   private final ActionContract<?, ?> contract;
+
+  /** The journal may then lack the attempts that the history lacks. */
+  private final boolean failedOver;
+
   private boolean outcomeDue;
 
   /** The journal has an attempt that the run's history lacks. The run takes that as a reset. */
@@ -56,7 +60,12 @@ final class AttemptJournal {
   }
 
   AttemptJournal(
-      Journal journal, ActionContract<?, ?> contract, Attempt attempt, ActivityTask task) {
+      Journal journal,
+      ActionContract<?, ?> contract,
+      Attempt attempt,
+      ActivityTask task,
+      boolean failedOver) {
+    this.failedOver = failedOver;
     this.journal = journal;
     this.attempt = attempt;
     this.contract = contract;
@@ -103,11 +112,11 @@ final class AttemptJournal {
    */
   private boolean mayHaveHadOtherTokens() {
     ActionCall call = attempt.call();
-    if (journal.equals(Journal.NONE)) {
-      return attempt.proven().root().isPresent()
-          && call.lineage().originalRunId().isPresent()
-          && DeclaredAction.ofTeam(contract).isEmpty()
-          && contract.repeat() != Repeat.ATTACH;
+    if ((failedOver || journal.equals(Journal.NONE))
+        && attempt.proven().root().isPresent()
+        && DeclaredAction.ofTeam(contract).isEmpty()
+        && contract.repeat() != Repeat.ATTACH) {
+      return true;
     }
     return forgotten()
         .anyMatch(it -> !it.request().equals(IntentId.of(call).orElseThrow().request()));

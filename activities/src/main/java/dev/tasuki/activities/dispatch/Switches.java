@@ -2,6 +2,7 @@ package dev.tasuki.activities.dispatch;
 
 import dev.tasuki.activity.SwitchedOff;
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.protocol.failover.Replication;
 
 /** Checks for pauses and freezes just before each change, using state at most 5 seconds old. */
 @FunctionalInterface
@@ -13,6 +14,23 @@ public interface Switches {
    * @throws dev.tasuki.problem.RunbookException {@code SWITCHES_UNKNOWN} if the state is unknown
    */
   void check(Change change);
+
+  /**
+   * The part of {@link #check} that also stops a change midway: this worker's side of a failover
+   * must still be the active one.
+   *
+   * @throws dev.tasuki.problem.RunbookException {@code SWITCHES_UNKNOWN}
+   */
+  default void checkActive() {}
+
+  /**
+   * How the namespace is replicated at this moment.
+   *
+   * @throws dev.tasuki.problem.RunbookException {@code SWITCHES_UNKNOWN}
+   */
+  default Replication replication() {
+    return Replication.NONE;
+  }
 
   /**
    * A change that is about to be made.

@@ -157,8 +157,8 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
     if (nanos.getAsLong() - deadlineNanos >= 0) {
       throw new RunbookException(RunbookError.FENCED, Text.of("attempt.late"));
     }
-    pass.check(sent);
     for (int i = 0; i < FENCES; i++) {
+      pass.check(sent);
       Beat beat = beat();
       switch (beat.standing()) {
         case CURRENT -> {

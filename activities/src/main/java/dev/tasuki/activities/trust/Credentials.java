@@ -55,6 +55,11 @@ public interface Credentials {
    */
   default void checkTarget(ActionCall call, TargetKind kind, boolean changes, Caller caller) {}
 
+  /** The namespace's failover version when the run, or the one at its root, began. */
+  default long failoverVersion(Caller caller) {
+    return 0;
+  }
+
   /** Throws if the standing approval of a change has been revoked since {@link #checkChange}. */
   default void checkBeforeSending(ActionCall call) {}
 }

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param input absent if the workflow's input is not the start of a run
  * @param inputDigest the digest of the input's bytes
  * @param parent the execution that started this one
+ * @param failoverVersion that the namespace had then; 0 if it was not global
  */
 public record ExecutionStart(
     String workflowId,
@@ -25,7 +26,8 @@ public record ExecutionStart(
     Instant at,
     Optional<Input> input,
     String inputDigest,
-    Optional<Parent> parent) {
+    Optional<Parent> parent,
+    long failoverVersion) {
   /**
    * A run's input.
    *

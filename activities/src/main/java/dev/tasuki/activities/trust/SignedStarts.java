@@ -87,6 +87,15 @@ final class SignedStarts {
     return ancestors;
   }
 
+  /** The failover version under which a verified run began, or the one at its root. */
+  long failoverVersion(Caller caller) {
+    ExecutionStart run = beginning(caller.workflowId(), caller.runId());
+    while (run.parent().isPresent()) {
+      run = beginning(run.parent().get().workflowId(), run.parent().get().runId());
+    }
+    return beginning(run.workflowId(), run.firstRunId()).failoverVersion();
+  }
+
   /** The start that the starter signed for this run, or for the one at its root. */
   StartRecord signed(Caller caller) {
     return proven(beginning(caller.workflowId(), caller.runId()));

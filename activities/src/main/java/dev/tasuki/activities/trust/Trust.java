@@ -119,6 +119,11 @@ public final class Trust implements Credentials {
   }
 
   @Override
+  public long failoverVersion(Caller caller) {
+    return lineage.failoverVersion(caller);
+  }
+
+  @Override
   public void checkContract(
       ActionCall call, ActionContract<?, ?> contract, ContractUse use, Caller caller) {
     PinnedContracts.checkDeclared(lineage.of(call, caller).runbook(), contract, use);

@@ -205,7 +205,8 @@ final class Forgery implements RunHistories {
         NOW.plusSeconds(2),
         Optional.of(new ExecutionStart.Input(signed, runbook)),
         Json.digest(start),
-        parent);
+        parent,
+        0);
   }
 
   void put(ExecutionStart beginning) {

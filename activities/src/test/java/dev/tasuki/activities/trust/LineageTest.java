@@ -31,7 +31,8 @@ class LineageTest {
             at,
             good.input(),
             good.inputDigest(),
-            good.parent()));
+            good.parent(),
+            0));
     return run;
   }
 
@@ -59,7 +60,8 @@ class LineageTest {
             real.at(),
             real.input(),
             real.inputDigest(),
-            Optional.empty()));
+            Optional.empty(),
+            0));
     assertThatThrownBy(
             () ->
                 run.trust(Forgery.NOW)
@@ -80,7 +82,8 @@ class LineageTest {
             Forgery.NOW,
             Optional.empty(),
             "",
-            Optional.empty()));
+            Optional.empty(),
+            0));
     refused(run, "did not begin with a start");
   }
 
@@ -163,7 +166,8 @@ class LineageTest {
             Forgery.NOW.plus(Duration.ofDays(9)),
             first.input(),
             first.inputDigest(),
-            Optional.empty()));
+            Optional.empty(),
+            0));
     run.firstRunId = "run-0";
     allowed(run);
   }
@@ -190,7 +194,8 @@ class LineageTest {
         at,
         Optional.of(new ExecutionStart.Input(run.signed, run.runbook, carried)),
         "",
-        Optional.empty());
+        Optional.empty(),
+        0);
   }
 
   @Test
@@ -224,7 +229,8 @@ class LineageTest {
             good.at(),
             good.input(),
             good.inputDigest(),
-            Optional.empty()));
+            Optional.empty(),
+            0));
     refused(run, "the task queue is another");
   }
 

@@ -7,12 +7,14 @@ import dev.tasuki.cli.Terminal;
 import dev.tasuki.cli.TextTable;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.journal.chain.IncidentTrail;
+import dev.tasuki.journal.chain.JournalPair;
 import dev.tasuki.journal.chain.JournalRow;
 import dev.tasuki.journal.chain.JournalSearch;
 import dev.tasuki.journal.chain.JournalSegment;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.MomentText;
 import java.io.IOException;
@@ -50,6 +52,7 @@ public final class AuditCommand extends JournalCommand {
           "review",
           "late-click",
           "restore",
+          "failover",
           "refusal",
           "codec",
           "schedule");
@@ -149,15 +152,30 @@ public final class AuditCommand extends JournalCommand {
     refuseWhatFindsNothing(search);
     Predicate<JournalRow> ofIncident =
         incident.isEmpty() ? _ -> true : IncidentTrail.of(wholeIncident(incident), store)::has;
-    long count =
-        search
-            .in(store)
-            .filter(ofIncident)
-            .gather(Gatherers.windowFixed(ROWS))
-            .mapToLong(this::print)
-            .sum();
-    terminal().complain(text("cli.audit.count", count));
+    Optional<JournalStore> other = otherJournal(Optional.empty(), configuration);
+    try {
+      long count =
+          new JournalPair(store, other.filter(this::answers))
+              .search(search)
+              .filter(ofIncident)
+              .gather(Gatherers.windowFixed(ROWS))
+              .mapToLong(this::print)
+              .sum();
+      terminal().complain(text("cli.audit.count", count));
+    } finally {
+      other.ifPresent(JournalStore::close);
+    }
     return ExitCode.DONE;
+  }
+
+  private boolean answers(JournalStore other) {
+    try {
+      var _ = other.lastSegment();
+      return true;
+    } catch (IOException e) {
+      terminal().complain(Text.of("failover.gap.unread", e).in(terminal().language()));
+      return false;
+    }
   }
 
   /** An empty list would say that nothing happened. */

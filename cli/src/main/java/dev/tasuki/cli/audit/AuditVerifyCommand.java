@@ -1,10 +1,13 @@
 package dev.tasuki.cli.audit;
 
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.Terminal;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.journal.chain.FailoverGaps;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.journal.chain.JournalVerification;
 import dev.tasuki.journal.store.CopyingStore;
@@ -13,6 +16,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +50,13 @@ final class AuditVerifyCommand extends JournalCommand {
   Optional<Path> copy = Optional.empty();
 
   @Option(
+      names = "--other-journal",
+      paramLabel = "FOLDER",
+      description =
+          "The journal of the other side of a failover, instead of the one in tasuki.yml.")
+  Optional<Path> otherFolder = Optional.empty();
+
+  @Option(
       names = "--output",
       paramLabel = "text|json",
       description = "Output format. Default: text.")
@@ -76,7 +87,50 @@ final class AuditVerifyCommand extends JournalCommand {
     if (pins.isEmpty()) {
       lines.add(text("cli.audit.no-pin"));
     }
-    return tell(this, output, found, found.flaws(), lines);
+    Optional<JournalStore> other = otherJournal(otherFolder, configuration);
+    if (other.isEmpty()) {
+      return tell(this, output, found, found.flaws(), lines);
+    }
+    try (JournalStore second = other.get()) {
+      return tell(together(store, found, second, trusted), lines);
+    }
+  }
+
+  /** The result of this side's journal, with the flaws of both. */
+  record Together(
+      long entries,
+      String head,
+      List<String> keys,
+      @JsonSerialize(contentUsing = ToStringSerializer.class) List<Text> flaws,
+      Optional<JournalVerification.Result> other,
+      @JsonSerialize(contentUsing = ToStringSerializer.class) List<Text> gaps) {}
+
+  /** A journal that is away or has not arrived yet is a gap, and not a flaw. */
+  private static Together together(
+      JournalStore store, JournalVerification.Result own, JournalStore other, List<String> keys) {
+    List<Text> flaws = new ArrayList<>(own.flaws());
+    Optional<JournalVerification.Result> found = Optional.empty();
+    List<Text> gaps;
+    try {
+      if (other.lastSegment() > 0) {
+        found = Optional.of(JournalVerification.of(other, keys, List.of()));
+        found.get().flaws().forEach(flaw -> flaws.add(Text.of("failover.other-flaw", flaw)));
+      }
+      gaps = flaws.isEmpty() ? FailoverGaps.between(store, other) : List.of();
+    } catch (IOException | UncheckedIOException e) {
+      gaps = List.of(Text.of("failover.gap.unread", e));
+    }
+    return new Together(own.entries(), own.head(), own.keys(), flaws, found, gaps);
+  }
+
+  private ExitCode tell(Together both, List<String> ofOwn) {
+    List<String> lines = new ArrayList<>(ofOwn);
+    both.other().ifPresent(it -> lines.add(text("cli.audit.other", it.entries(), it.head())));
+    both.gaps().forEach(gap -> lines.add(text("cli.audit.gap", gap.in(terminal().language()))));
+    if (both.gaps().isEmpty()) {
+      lines.add(text("cli.audit.no-gap"));
+    }
+    return tell(this, output, both, both.flaws(), lines);
   }
 
   /** Prints the flaws, or these lines if there are none. */

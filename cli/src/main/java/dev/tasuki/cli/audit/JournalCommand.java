@@ -8,6 +8,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.incidents.model.IncidentIds;
 import dev.tasuki.journal.chain.JournalStore;
+import dev.tasuki.journal.store.JournalFolder;
 import dev.tasuki.journal.store.Journals;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -57,6 +58,17 @@ abstract class JournalCommand extends ConfiguredCommand {
     } catch (IOException | UncheckedIOException e) {
       throw new RunbookException(RunbookError.JOURNAL_UNREACHABLE, Text.of("journal.unread", e), e);
     }
+  }
+
+  /** The journal of the other side of a failover, if one is named. The caller closes it. */
+  final Optional<JournalStore> otherJournal(
+      Optional<Path> folder, Optional<TasukiConfiguration> configuration) {
+    return folder
+        .<JournalStore>map(JournalFolder::new)
+        .or(
+            () ->
+                configuration.flatMap(
+                    it -> Journals.otherStore(it, Secrets.of(terminal().environment()))));
   }
 
   /** A number alone would be a guess: the journal has the incidents of many years. */

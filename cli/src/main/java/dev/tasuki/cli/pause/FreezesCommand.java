@@ -40,7 +40,7 @@ public final class FreezesCommand extends ServerCommand {
           what(pause),
           TerminalText.line(pause.by()),
           time(pause.since()),
-          TerminalText.line(pause.reason()),
+          TerminalText.line(pause.reasonText().in(terminal().language())),
           next(pause));
     }
     return listing.text();

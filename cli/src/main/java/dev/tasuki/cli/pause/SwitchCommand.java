@@ -37,10 +37,14 @@ abstract class SwitchCommand extends ServerCommand {
 
   abstract UserCommand command();
 
+  Optional<Long> failover() {
+    return Optional.empty();
+  }
+
   @Override
   public ExitCode execute() {
     int named = (run == null ? 0 : 1) + (target == null ? 0 : 1) + (all ? 1 : 0);
-    if (named != 1) {
+    if (named != (failover().isPresent() ? 0 : 1)) {
       throw wrongUsage("cli.switch.one");
     }
     checkReason(command(), reason);
@@ -53,6 +57,7 @@ abstract class SwitchCommand extends ServerCommand {
             Optional.ofNullable(target),
             all,
             reason,
-            UUID.randomUUID().toString()));
+            UUID.randomUUID().toString(),
+            failover()));
   }
 }

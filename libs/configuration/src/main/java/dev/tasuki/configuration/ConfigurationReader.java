@@ -247,6 +247,10 @@ public final class ConfigurationReader {
         OwnActions.read(in, workflows.values().stream().map(DeclaredWorkflow::action).toList());
     NamedSystems systems = SystemsReader.systems(in, outbound.allowLoopback());
     LocalRunbooks local = LocalRunbooks.read(in, systems.followed(), keys, evidence);
+    Optional<JournalSettings> journal =
+        in.optional(
+            "journal",
+            at -> JournalSettingsReader.journal(at, keys, evidence.folder(), outbound.settings()));
     TasukiConfiguration read =
         new TasukiConfiguration(
             temporal,
@@ -272,11 +276,7 @@ public final class ConfigurationReader {
             starter,
             evidence,
             keys,
-            in.optional(
-                "journal",
-                journal ->
-                    JournalSettingsReader.journal(
-                        journal, keys, evidence.folder(), outbound.settings())),
+            journal,
             in.yaml().word("language", ValueForms.LANGUAGES).orElse(Locale.ENGLISH),
             zone,
             local.bundle(),
@@ -303,7 +303,10 @@ public final class ConfigurationReader {
                 name -> Text.of("subject.database", name),
                 DeclaredDatabase::read),
             own,
-            workflows);
+            workflows,
+            in.optional(
+                FailoverSettings.KEY,
+                side -> FailoverSettings.read(side, evidence, journal, outbound.settings())));
 
     OnCallScheduleReader.checkSystems(people, read.systems(), in);
     return read;

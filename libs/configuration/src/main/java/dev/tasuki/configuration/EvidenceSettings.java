@@ -43,6 +43,12 @@ public record EvidenceSettings(Optional<Path> folder, Optional<Bucket> s3) {
         in.value("folder", ValueForms::path), in.optional("s3", s3 -> bucket(s3, "payloads")));
   }
 
+  /** Whether both name the same folder or the same bucket. */
+  boolean overlaps(EvidenceSettings other) {
+    return (folder.isPresent() && folder.equals(other.folder))
+        || (s3.isPresent() && s3.map(Bucket::name).equals(other.s3.map(Bucket::name)));
+  }
+
   /** The keys that the buckets of the journal and of the payload store have alike. */
   static Bucket bucket(Binder in, String usualPrefix) {
     boolean fixed = in.has("access-key-id") || in.has("secret-access-key");

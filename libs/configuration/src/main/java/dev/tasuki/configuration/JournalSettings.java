@@ -27,8 +27,23 @@ public record JournalSettings(
     verifying = SortedMaps.copyOf(verifying);
   }
 
+  /** Another journal that the same keys verify. */
+  public JournalSettings readAt(Location other) {
+    return new JournalSettings(other, Optional.empty(), verifying, holds, Optional.empty());
+  }
+
   /** One of the stores. */
-  public sealed interface Location {}
+  public sealed interface Location {
+    /** Whether both name the same journal, whatever their credentials. */
+    default boolean isSameAs(Location other) {
+      return switch (this) {
+        case InFolder at -> at.equals(other);
+        case InS3 at ->
+            other instanceof InS3 s3 && at.bucket.equals(s3.bucket) && at.prefix.equals(s3.prefix);
+        case InPostgresql at -> other instanceof InPostgresql table && at.url.equals(table.url);
+      };
+    }
+  }
 
   /** An absolute folder that exists. */
   public record InFolder(Path folder) implements Location {}

@@ -27,16 +27,7 @@ final class JournalSettingsReader {
 
   static JournalSettings journal(
       Binder in, Keys keys, Optional<Path> evidence, OutboundSettings outbound) {
-    List<JournalSettings.Location> stores = new ArrayList<>();
-    in.value("folder", ValueForms::path).map(JournalSettings.InFolder::new).ifPresent(stores::add);
-    in.optional("s3", bucket -> s3(bucket, outbound)).ifPresent(stores::add);
-    in.optional("postgresql", JournalSettingsReader::postgresql).ifPresent(stores::add);
-    if (Stream.of("folder", "s3", "postgresql").filter(in::has).count() != 1) {
-      in.refuse(
-          in.yaml().place(),
-          Text.of("journal.needs-one-store"),
-          Text.of("journal.needs-one-store.hint"));
-    }
+    JournalSettings.Location location = location(in, true, outbound);
     SortedMap<String, String> verifying = KeysReader.publicKeys(in, "verifying", new TreeMap<>());
     if (verifying.values().stream()
         .anyMatch(
@@ -44,7 +35,7 @@ final class JournalSettingsReader {
       in.refuse("verifying", Text.of("journal.key-shared"), Text.of("journal.key-shared.hint"));
     }
     return new JournalSettings(
-        stores.isEmpty() ? new JournalSettings.InFolder(in.folder()) : stores.getFirst(),
+        location,
         in.optional(
             "signing",
             key ->
@@ -59,13 +50,34 @@ final class JournalSettingsReader {
             .or(() -> evidence.map(folder -> folder.resolve("journal-spool"))));
   }
 
-  private static JournalSettings.InS3 s3(Binder in, OutboundSettings outbound) {
+  /** The place of a journal that is only read. */
+  static JournalSettings.Location toRead(Binder in, OutboundSettings outbound) {
+    return location(in, false, outbound);
+  }
+
+  private static JournalSettings.Location location(
+      Binder in, boolean written, OutboundSettings outbound) {
+    List<JournalSettings.Location> stores = new ArrayList<>();
+    in.value("folder", ValueForms::path).map(JournalSettings.InFolder::new).ifPresent(stores::add);
+    in.optional("s3", bucket -> s3(bucket, written, outbound)).ifPresent(stores::add);
+    in.optional("postgresql", JournalSettingsReader::postgresql).ifPresent(stores::add);
+    if (Stream.of("folder", "s3", "postgresql").filter(in::has).count() != 1) {
+      in.refuse(
+          in.yaml().place(),
+          Text.of("journal.needs-one-store"),
+          Text.of("journal.needs-one-store.hint"));
+    }
+    return stores.isEmpty() ? new JournalSettings.InFolder(in.folder()) : stores.getFirst();
+  }
+
+  private static JournalSettings.InS3 s3(Binder in, boolean written, OutboundSettings outbound) {
     EvidenceSettings.Bucket bucket = EvidenceSettings.bucket(in, "journal");
     return new JournalSettings.InS3(
         bucket.name(),
         bucket.prefix(),
         bucket.region(),
-        Duration.ofDays(in.required("retain-days", DAYS).orElse(1)),
+        Duration.ofDays(
+            (written ? in.required("retain-days", DAYS) : in.value("retain-days", DAYS)).orElse(1)),
         bucket.endpoint(),
         bucket.accessKeyId(),
         bucket.secretAccessKey(),

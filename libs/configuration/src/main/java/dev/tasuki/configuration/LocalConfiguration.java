@@ -123,7 +123,8 @@ public final class LocalConfiguration {
         own.telemetry(),
         team.databases(),
         team.ownActions(),
-        team.workflows());
+        team.workflows(),
+        Optional.empty());
   }
 
   private People people() {

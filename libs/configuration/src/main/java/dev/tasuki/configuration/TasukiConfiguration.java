@@ -53,6 +53,7 @@ import java.util.SortedMap;
  *     now
  * @param pods what may be run within clusters
  * @param maskedPatterns the team's own regular expressions for what is masked in outside text
+ * @param failover present if there is a standby
  */
 public record TasukiConfiguration(
     TemporalSettings temporal,
@@ -84,7 +85,8 @@ public record TasukiConfiguration(
     TelemetrySettings telemetry,
     SortedMap<String, DeclaredDatabase> databases,
     OwnActions ownActions,
-    SortedMap<String, DeclaredWorkflow> workflows) {
+    SortedMap<String, DeclaredWorkflow> workflows,
+    Optional<FailoverSettings> failover) {
   public TasukiConfiguration {
     runbooks = List.copyOf(runbooks);
     maskedPatterns = List.copyOf(maskedPatterns);

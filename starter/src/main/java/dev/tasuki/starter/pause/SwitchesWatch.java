@@ -5,6 +5,8 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.LostSwitches;
 import dev.tasuki.protocol.notice.Notice;
+import dev.tasuki.runs.pause.Failover;
+import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.starter.run.Memories;
@@ -12,10 +14,12 @@ import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.run.listing.RunQuery;
 import dev.tasuki.starter.run.listing.SearchableNamespace;
+import dev.tasuki.starter.run.restore.RestoreWatch;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import io.micronaut.context.annotation.Context;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,7 +30,9 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Notifies users and runs when the record of pauses and freezes has been lost. */
+/**
+ * Notifies users and runs when the record of pauses and freezes has been lost or has failed over.
+ */
 @Context
 public final class SwitchesWatch {
   private static final Logger LOG = LoggerFactory.getLogger(SwitchesWatch.class);
@@ -36,10 +42,14 @@ public final class SwitchesWatch {
   private final TemporalRuns temporal;
   private final SearchableNamespace namespace;
   private final Memories memories;
+  private final RestoreWatch restores;
+  private final StarterSide side;
+  private final Clock clock;
   private final ScheduledExecutorService looking =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("tasuki-switches").daemon().factory());
-  private volatile boolean lost;
+  private volatile Optional<Diagnosis> warning = Optional.empty();
+  private long wokenAfter;
   private Optional<Instant> woken = Optional.empty();
   private boolean failing;
 
@@ -47,7 +57,13 @@ public final class SwitchesWatch {
       TemporalSwitches switches,
       TemporalRuns temporal,
       SearchableNamespace namespace,
-      Memories memories) {
+      Memories memories,
+      RestoreWatch restores,
+      StarterSide side,
+      Clock clock) {
+    this.restores = restores;
+    this.side = side;
+    this.clock = clock;
     this.switches = switches;
     this.temporal = temporal;
     this.namespace = namespace;
@@ -61,9 +77,9 @@ public final class SwitchesWatch {
             this::lookQuietly, OFTEN.toMillis(), OFTEN.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** For health: present while everything is paused after a loss. */
+  /** For health: present while everything is paused after a loss or a failover. */
   public Optional<Diagnosis> warning() {
-    return lost ? Optional.of(LostSwitches.WARNING) : Optional.empty();
+    return warning;
   }
 
   private void lookQuietly() {
@@ -79,9 +95,14 @@ public final class SwitchesWatch {
   }
 
   private void look() {
+    if (side.standsBy()) {
+      warning = Optional.empty();
+      return;
+    }
     Switchboard board = switches.board();
-    lost = board.lost();
-    if (lost) {
+    warning = LostSwitches.warning(board.lost(), board.paused());
+    board.failover().ifPresent(failover -> follow(failover, board));
+    if (board.lost()) {
       memories.tell(
           new Notice(
               Notice.Kind.SWITCHES,
@@ -97,6 +118,32 @@ public final class SwitchesWatch {
       wake(RunState.PAUSED, started.get());
       wake(RunState.HELD, started.get());
       woken = started;
+    }
+  }
+
+  private void follow(Failover failover, Switchboard board) {
+    restores.failedOver(failover, switches::adopt);
+    Optional<Pause> open = board.unconfirmed();
+    if (open.isPresent()) {
+      memories.tell(
+          new Notice(
+              Notice.Kind.SWITCHES,
+              "",
+              "",
+              Optional.of(RunbookError.PAUSED),
+              open.get().reasonText(),
+              open.get().resume()),
+          List.of(failover.name()));
+    } else if (failover.version() > wokenAfter
+        && failover.fencing() != Failover.Fencing.WAITING
+        && failover.isRecent(clock.instant())) {
+      // A run may wait for a signal from a workflow that has lost its request.
+      for (RunState state : RunState.values()) {
+        if (!state.ended()) {
+          wake(state, failover.at());
+        }
+      }
+      wokenAfter = failover.version();
     }
   }
 

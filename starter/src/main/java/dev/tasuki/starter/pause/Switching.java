@@ -8,6 +8,7 @@ import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.protocol.api.SwitchesAnswer;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.record.Mode;
+import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signed.Answer;
@@ -119,8 +120,9 @@ public final class Switching {
     int named =
         (request.run().isPresent() ? 1 : 0)
             + (request.target().isPresent() ? 1 : 0)
-            + (request.everything() ? 1 : 0);
-    if (named != 1) {
+            + (request.everything() ? 1 : 0)
+            + (request.failover().isPresent() ? 1 : 0);
+    if (named != 1 || (pause && request.failover().isPresent())) {
       throw new RunbookException(RunbookError.USAGE_WRONG, Text.of("pause.no-scope"));
     }
     if (!pause && request.run().filter(this::pausedAndGone).isPresent()) {
@@ -143,7 +145,8 @@ public final class Switching {
     } else {
       rights.check(person, List.of(), List.of());
     }
-    return order(SwitchScope.EVERYTHING, "", person, request, pause);
+    String name = request.failover().map(Failover::name).orElse("");
+    return order(SwitchScope.EVERYTHING, name, person, request, pause);
   }
 
   private SwitchRecord order(

@@ -1,6 +1,7 @@
 package dev.tasuki.starter.pause;
 
 import dev.tasuki.runs.pause.Switchboard;
+import dev.tasuki.runs.pause.SwitchboardCopies;
 import dev.tasuki.starter.run.TemporalFailures;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
@@ -31,6 +32,11 @@ public final class TemporalSwitches {
     } catch (RuntimeException e) {
       throw TemporalFailures.ofServer(e, SwitchesWorkflow.ID);
     }
+  }
+
+  /** Takes over the pauses and freezes that only the other side's journal has. */
+  void adopt(SwitchboardCopies other) {
+    recovery.adopt(other);
   }
 
   /** When the execution that runs now began; empty if none runs. */

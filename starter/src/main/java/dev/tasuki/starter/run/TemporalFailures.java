@@ -1,5 +1,6 @@
 package dev.tasuki.starter.run;
 
+import com.google.common.base.Throwables;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.view.EarlierViews;
@@ -8,8 +9,10 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.temporal.api.errordetails.v1.NamespaceNotActiveFailure;
 import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.failure.ApplicationFailure;
+import io.temporal.serviceclient.StatusUtils;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -149,6 +152,11 @@ public final class TemporalFailures {
         return Optional.of(ours);
       }
     }
+    if (isNotActive(failure)) {
+      return Optional.of(
+          new RunbookException(
+              RunbookError.TEMPORAL_UNREACHABLE, Text.of("failover.not-active"), failure));
+    }
     Optional<Status.Code> code = status(failure);
     if (failure instanceof WorkflowNotFoundException
         || code.filter(c -> c == Status.Code.NOT_FOUND).isPresent()) {
@@ -164,6 +172,14 @@ public final class TemporalFailures {
               failure));
     }
     return Optional.empty();
+  }
+
+  private static boolean isNotActive(Throwable failure) {
+    return Throwables.getCausalChain(failure).stream()
+        .anyMatch(
+            it ->
+                it instanceof StatusRuntimeException status
+                    && StatusUtils.hasFailure(status, NamespaceNotActiveFailure.class));
   }
 
   public static RunbookException unknownRun(String run) {

@@ -15,6 +15,7 @@ import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.lock.RunLocks;
 import dev.tasuki.starter.oncall.OnCallShifts;
+import dev.tasuki.starter.pause.StarterSide;
 import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Runs;
@@ -44,6 +45,7 @@ final class SlackBeans {
       StatusService status,
       StandingService standing,
       Audit audit,
+      StarterSide side,
       Clock clock) {
     SlackEndpoint.Settings settings =
         new SlackEndpoint.Settings(
@@ -51,6 +53,7 @@ final class SlackBeans {
             secrets,
             identities::bySlackUser,
             (user, why) -> audit.refused("access", "slack:" + user, SlackApp.COMMAND, why),
+            side::standsBy,
             clock);
     return new SlackEntrance(
         configuration

@@ -37,6 +37,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -63,12 +64,14 @@ public final class SlackEndpoint implements AutoCloseable {
    * @param configuration must have Slack configured
    * @param people maps a Slack user id to a member
    * @param audit called for each rejected Slack user
+   * @param standsBy whether the other side of a failover is active
    */
   public record Settings(
       TasukiConfiguration configuration,
       Secrets secrets,
       Function<String, Optional<Person>> people,
       BiConsumer<String, RunbookException> audit,
+      BooleanSupplier standsBy,
       Clock clock) {
     SlackConfiguration slack() {
       return configuration.slack().orElseThrow();
@@ -107,7 +110,7 @@ public final class SlackEndpoint implements AutoCloseable {
                 token ->
                     new SlackSocket(
                         calls, outbound, () -> secrets.find(token), this::answer, threads));
-    socket.ifPresent(SlackSocket::begin);
+    socket.ifPresent(it -> it.begin(settings.standsBy()));
   }
 
   /** Why Socket Mode is not connected; absent if it is, or is not used. */

@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -42,6 +43,9 @@ final class SlackSocket implements AutoCloseable {
   private final Duration beat;
   private final Thread keeper = Thread.ofVirtual().name("slack-socket").unstarted(this::keep);
   private volatile Optional<String> down = Optional.of(Text.of("socket.connecting").english());
+
+  /** Slack spreads requests over all connections, so a standby must have none. */
+  private BooleanSupplier standsBy = () -> false;
 
   SlackSocket(
       SlackCalls calls,
@@ -68,12 +72,13 @@ final class SlackSocket implements AutoCloseable {
   }
 
   /** The starter comes up while Slack is away, but not without its token. */
-  void begin() {
+  void begin(BooleanSupplier standsBy) {
+    this.standsBy = standsBy;
     var _ = token.get();
     keeper.start();
   }
 
-  /** Absent while it is connected. */
+  /** Absent while it is connected, or stands by. */
   Optional<Diagnosis> problem() {
     return down.map(
         why ->
@@ -99,6 +104,10 @@ final class SlackSocket implements AutoCloseable {
   }
 
   private Optional<SocketConnection> connect() {
+    if (standsBy.getAsBoolean()) {
+      down = Optional.empty();
+      return Optional.empty();
+    }
     try {
       String url = calls.call(m -> m.appsConnectionsOpen(r -> r.token(token.get()))).getUrl();
       SocketConnection connection =
@@ -130,7 +139,7 @@ final class SlackSocket implements AutoCloseable {
   /** Returns when a new connection is needed. */
   private void watch(SocketConnection connection) throws InterruptedException {
     try {
-      while (!endsWithinABeat(connection)) {
+      while (!endsWithinABeat(connection) && !standsBy.getAsBoolean()) {
         connection.ping();
       }
     } catch (InterruptedException e) {

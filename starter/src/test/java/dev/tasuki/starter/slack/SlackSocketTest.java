@@ -18,6 +18,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -31,6 +32,8 @@ final class SlackSocketTest {
   private final HttpServer api = HttpServer.create(new InetSocketAddress(HERE, 0), 0);
   @AutoClose private final SlackCalls calls;
   private final SlackSocket socket;
+  private final Semaphore asked = new Semaphore(0);
+  private volatile boolean standsBy;
 
   SlackSocketTest() throws IOException {
     byte[] opened =
@@ -51,7 +54,11 @@ final class SlackSocketTest {
     socket =
         new SlackSocket(
             calls, Outbound.UNSET, () -> "xapp-a", _ -> "", Runnable::run, Duration.ofMillis(20));
-    socket.begin();
+    socket.begin(
+        () -> {
+          asked.release();
+          return standsBy;
+        });
   }
 
   @AfterEach
@@ -84,6 +91,11 @@ final class SlackSocketTest {
 
   /** Greets, and returns at the first ping, which it leaves unanswered. */
   private static void greet(Socket client) throws IOException, NoSuchAlgorithmException {
+    upgrade(client);
+    assertThat(client.getInputStream().read()).as("a ping").isEqualTo(0x89);
+  }
+
+  private static void upgrade(Socket client) throws IOException, NoSuchAlgorithmException {
     byte[] proof =
         MessageDigest.getInstance("SHA-1")
             .digest((key(client) + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11").getBytes(US_ASCII));
@@ -95,7 +107,6 @@ final class SlackSocketTest {
     byte[] hello = "{\"type\":\"hello\"}".getBytes(US_ASCII);
     out.write(new byte[] {(byte) 0x81, (byte) hello.length});
     out.write(hello);
-    assertThat(client.getInputStream().read()).as("a ping").isEqualTo(0x89);
   }
 
   private static Set<Thread> threads() {
@@ -121,6 +132,23 @@ final class SlackSocketTest {
         assertThat(socket.problem()).isPresent();
         greet(next);
       }
+    }
+  }
+
+  @Test
+  void aStandbyGivesItsConnectionUpAndReportsNoProblem() throws Exception {
+    try (Socket active = sockets.accept()) {
+      standsBy = true;
+      upgrade(active);
+      var _ = active.getInputStream().readAllBytes();
+    }
+    var _ = asked.drainPermits();
+    asked.acquire(2);
+    assertThat(socket.problem()).isEmpty();
+
+    standsBy = false;
+    try (Socket again = sockets.accept()) {
+      greet(again);
     }
   }
 }

@@ -49,6 +49,10 @@ final class EffectChecks implements Scene.Observer {
               "a change began beside an unknown outcome",
               List.of(request, delivery.doubts));
           new ApprovalChecks(scene).sent(request, delivery.call());
+          Invariant.APPROVED.require(
+              !scene.failover.isChangeUnasked(delivery.call()),
+              "a run went on after a failover without asking",
+              request);
           Invariant.LIMITS_HOLD.require(
               !scene.switches.isPaused(delivery.call()), "a change began during a pause", request);
           Invariant.LIMITS_HOLD.require(

@@ -26,6 +26,7 @@ record Exemptions(Scene scene, SimulatedTemporal temporal) {
   boolean isOutOfSight(Effect effect) {
     return effect.request.site() > 0
         && (!hasJournal()
+            || scene.failover.last().isPresent()
             || scene.plan.isCleanup(effect.step())
             || scene.plan.written(effect.step()).gated().isEmpty()
             || effect.request.action().equals("plugin.safe"))
@@ -65,7 +66,8 @@ record Exemptions(Scene scene, SimulatedTemporal temporal) {
    * "It cannot list or undo that change": the result has to send responders to the journal instead.
    */
   boolean warnsOfALoss(RunView view) {
-    return view.result().argumentOf("left-open.forgotten", 0).isPresent();
+    return view.result().argumentOf("left-open.forgotten", 0).isPresent()
+        || view.result().argumentOf("left-open.failed-over", 0).isPresent();
   }
 
   /**

@@ -55,7 +55,9 @@ enum Fault implements Deviation {
   CONTINUES_AS_NEW,
   TERMINATED,
   RESET,
-  HISTORY_LOST;
+  HISTORY_LOST,
+  /** History is lost, and the journal lags too. A member confirms the failover. */
+  FAILOVER;
 
   static final List<Fault> OF_ANY_ATTEMPT =
       List.of(WORKER_DIES_AT_ONCE, WORKER_DIES_BEFORE_IT_REPORTS, WORKER_STALLS, ANSWER_LATE);
@@ -65,5 +67,5 @@ enum Fault implements Deviation {
       List.copyOf(EnumSet.range(WORKER_DIES_AT_ONCE, FAILS_HALFWAY));
   static final List<Fault> OF_A_SCRIPT =
       List.copyOf(EnumSet.range(WORKER_DIES_AT_ONCE, SCRIPT_SLOW));
-  static final List<Fault> AT_ANY_MOMENT = List.copyOf(EnumSet.range(NO_WORKER, HISTORY_LOST));
+  static final List<Fault> AT_ANY_MOMENT = List.copyOf(EnumSet.range(NO_WORKER, FAILOVER));
 }

@@ -45,7 +45,7 @@ final class RealTemporalIT {
   /** These need exact times, or control of the server. */
   private static final Pattern LEFT_OUT =
       Pattern.compile(
-          "is scheduled| timer|tasuki\\.|/release|/look|/identify|=(no-worker|host-d|continues|terminated|reset|history|no-journal|pause|freeze|wait|answer-late|fence-slow|script-slow|script.run=request-late|retry-with|skip-waiting|unattended|rerun)");
+          "is scheduled| timer|tasuki\\.|/release|/look|/identify|=(no-worker|host-d|continues|terminated|reset|history|failover|no-journal|pause|freeze|wait|answer-late|fence-slow|script-slow|script.run=request-late|retry-with|skip-waiting|unattended|rerun)");
 
   /** The order of effects would be a race. A child that only shows a form would not be noticed. */
   private static final Pattern RACING =

@@ -48,6 +48,7 @@ final class Scene {
   final SimulatedWorker worker = new SimulatedWorker(this);
   final Responders responders = new Responders(this);
   final Statements statements = new Statements(this);
+  final SimulatedFailover failover;
   final SimulatedSwitches switches;
 
   /** The faults and the commands so far, in order. */
@@ -83,6 +84,7 @@ final class Scene {
     this.clock = new SimulatedClock(begins);
     this.begins = now();
     this.disturbedUntil = now();
+    this.failover = new SimulatedFailover(this);
     this.switches = new SimulatedSwitches(this);
     this.engine = engine.apply(this);
   }
@@ -157,7 +159,9 @@ final class Scene {
   }
 
   boolean wasSetBack() {
-    return occurred.contains(Fault.RESET) || occurred.contains(Fault.HISTORY_LOST);
+    return occurred.contains(Fault.RESET)
+        || occurred.contains(Fault.HISTORY_LOST)
+        || failover.last().isPresent();
   }
 
   void disturbFor(Duration time) {

@@ -159,6 +159,9 @@ final class SimulatedExecution {
         && (it.command().body().undo() || it.command().body().wayOn() == WayOn.UNDO)) {
       scene.statements.previews.put(id(), RollbackPreview.of(run.view().changes()));
     }
+    if (event instanceof Event.Commanded || event instanceof Event.Decided) {
+      scene.failover.answered(id());
+    }
     take(event);
     return true;
   }
@@ -295,7 +298,12 @@ final class SimulatedExecution {
   }
 
   private RunOrder.Finish finish(Interpreter run, RunOrder.Finish finish) {
-    return run.hasForgotten(scene.worker.journal) ? run.warnOfForgottenChanges() : finish;
+    if (run.hasForgotten(scene.worker.journal)) {
+      return run.warnOfForgottenChanges();
+    }
+    return scene.failover.last().filter(run::mayHaveChangedBefore).isPresent()
+        ? run.warnOfFailover()
+        : finish;
   }
 
   private void cancel(String id) {

@@ -226,7 +226,7 @@ final class SimulatedStanding implements StandingRegistry, StandingSettings {
 
   @Override
   public Optional<Instant> setBackAt() {
-    return Optional.empty();
+    return scene.failover.last();
   }
 
   @Override

@@ -1,8 +1,10 @@
 package dev.tasuki.simulator;
 
+import com.google.common.collect.Comparators;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.protocol.pause.SwitchWaits;
+import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signed.FreezeRecord;
 import dev.tasuki.runs.signed.Signed;
@@ -11,6 +13,7 @@ import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.worker.pause.FreezeCalendar;
 import dev.tasuki.worker.pause.PauseMemory;
 import dev.tasuki.worker.pause.SwitchWatch;
+import dev.tasuki.workflows.failover.SideWatch;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +47,7 @@ final class SimulatedSwitches {
   private final SortedSet<String> waiting = new TreeSet<>();
   private Switchboard board;
   private int liftedAt;
+  private Instant failoverEnds = Instant.MIN;
   private Duration skipped = Duration.ZERO;
 
   SimulatedSwitches(Scene scene) {
@@ -51,7 +55,8 @@ final class SimulatedSwitches {
     board = Switchboard.empty(scene.now());
     watch =
         new SwitchWatch(
-            () -> board,
+            (_, _) -> board,
+            scene.failover.side,
             new PauseMemory(Scene.VERIFIER),
             new FreezeCalendar(List.of(), Scene.VERIFIER, scene.clock),
             name -> Optional.of(Scene.target(name)),
@@ -104,6 +109,49 @@ final class SimulatedSwitches {
         });
   }
 
+  /** The member may confirm before or after the old side is known to have stopped. */
+  void failOver(long version, Duration untilConfirmed) {
+    Instant at = scene.now();
+    Failover failover = new Failover(version, "side", at, Failover.Fencing.WAITING);
+    board = board.failedOver(failover, at);
+    Duration longer = Comparators.max(untilConfirmed, SideWatch.FENCING);
+    scene.disturbFor(longer);
+    scene.clock.after(
+        SideWatch.FENCING,
+        () ->
+            afterFailover(
+                board.failedOver(
+                    new Failover(version, "side", at, Failover.Fencing.DONE), scene.now())));
+    scene.clock.after(
+        untilConfirmed,
+        () -> {
+          if (board.failover().orElseThrow().version() == version) {
+            scene.say("the failover is confirmed");
+            afterFailover(
+                board.with(
+                    Scene.sign(
+                        new SwitchRecord(
+                            SwitchScope.EVERYTHING,
+                            failover.name(),
+                            false,
+                            Responders.RESPONDER,
+                            "checked",
+                            scene.click(),
+                            scene.now()))));
+          }
+        });
+    failoverEnds = at.plus(longer);
+  }
+
+  private void afterFailover(Switchboard next) {
+    board = next;
+    liftedAt = board.revision();
+    ((SimulatedTemporal) scene.engine)
+        .runs
+        .keySet()
+        .forEach(run -> scene.engine.signal(run, new Event.SwitchLifted()));
+  }
+
   private boolean during(String name, Duration time, Consumer<Boolean> turn) {
     if (since.putIfAbsent(name, scene.now()) != null) {
       return false;
@@ -142,7 +190,10 @@ final class SimulatedSwitches {
 
   boolean isPaused(ActionCall call) {
     String run = call.run().workflowId();
-    return isOn(call.target().name()) || isOn(run) || isOn(run.split(":", 2)[0]);
+    return scene.now().isBefore(failoverEnds)
+        || isOn(call.target().name())
+        || isOn(run)
+        || isOn(run.split(":", 2)[0]);
   }
 
   boolean isFrozen() {

@@ -119,7 +119,8 @@ final class SimulatedTemporal implements Engine {
                     input.carried().isPresent(),
                     signed.definitionDigest())),
             "",
-            parent);
+            parent,
+            scene.failover.replication().version());
     SimulatedExecution execution = new SimulatedExecution(this, input, ids, start, doubts);
     database.put(beginnings, ids.current(), start);
     database.put(runs, signed.workflowId(), execution);
@@ -244,7 +245,9 @@ final class SimulatedTemporal implements Engine {
         root.get().reset(degree);
       }
       default -> {
-        if (!new Exemptions(scene, this).hasJournal()) {
+        if (fault == Fault.FAILOVER) {
+          scene.failover.happen(degree);
+        } else if (!new Exemptions(scene, this).hasJournal()) {
           return false;
         }
         database.lose(degree + degree * degree / 6);

@@ -88,6 +88,7 @@ final class SimulatedWorker {
 
   private final Scene scene;
   private final NavigableSet<String> journalled = new TreeSet<>();
+  private final List<String> inOrder = new ArrayList<>();
   private Optional<ActionActivity> dispatch = Optional.empty();
   private Optional<Delivery> delivery = Optional.empty();
   private int site = 1;
@@ -108,6 +109,17 @@ final class SimulatedWorker {
   void changeSettings() {
     site = 3 - site;
     dispatch = Optional.empty();
+  }
+
+  private boolean store(JournalEntry entry) {
+    return journalled.add(entry.id()) && inOrder.add(entry.id());
+  }
+
+  /** Loses up to so many of the journal's latest entries. */
+  void loseJournal(int entries) {
+    for (int i = 0; i < entries && !inOrder.isEmpty(); i++) {
+      journalled.remove(inOrder.removeLast());
+    }
   }
 
   /** Returns the answer or the {@link ApplicationFailure}, or nothing if the worker has died. */
@@ -205,7 +217,7 @@ final class SimulatedWorker {
   private final class SurvivingJournal implements Journal {
     @Override
     public void append(List<JournalEntry> entries) {
-      entries.forEach(entry -> journalled.add(entry.id()));
+      entries.forEach(SimulatedWorker.this::store);
     }
 
     @Override
@@ -213,12 +225,12 @@ final class SimulatedWorker {
       if (delivery().has(Fault.JOURNAL_DOWN)) {
         throw Targets.error(RunbookError.JOURNAL_UNREACHABLE);
       }
-      return journalled.add(entry.id());
+      return store(entry);
     }
 
     @Override
     public void keep(JournalEntry entry) {
-      journalled.add(entry.id());
+      store(entry);
     }
 
     @Override
@@ -229,7 +241,7 @@ final class SimulatedWorker {
     @Override
     public CompletableFuture<Void> report(JournalEntry entry) {
       if (!delivery().dead) {
-        journalled.add(entry.id());
+        store(entry);
       }
       return CompletableFuture.allOf();
     }

@@ -92,11 +92,13 @@ final class WorkerParts implements AutoCloseable {
   private final MonitoringApis systems;
   private final SshShells shells;
   private final TeamNamespaces namespaces;
+  private final StandbyParts standby;
 
   WorkerParts(TasukiConfiguration configuration, Secrets secrets, Locale language) {
     this.configuration = configuration;
     this.language = language;
     this.secrets = secrets;
+    this.standby = new StandbyParts(configuration, secrets);
 
     this.temporal = TemporalConnection.open(configuration, secrets);
     this.outbound = Outbound.of(configuration.outbound(), secrets);
@@ -137,6 +139,7 @@ final class WorkerParts implements AutoCloseable {
             payloads.store(),
             temporal,
             language));
+    standby.ofDoctor(temporal, payloads, language).ifPresent(all::add);
     all.add(
         slack
             .<Checkup>map(
@@ -367,6 +370,7 @@ final class WorkerParts implements AutoCloseable {
     slack.ifPresent(SlackApi::close);
     shells.close();
     namespaces.close();
+    standby.close();
     clusters.close();
     tokens.close();
     accounts.close();

@@ -2,6 +2,7 @@ package dev.tasuki.worker.pause;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.pause.PauseEntry;
 import dev.tasuki.runs.pause.Switchboard;
@@ -66,25 +67,32 @@ public final class PauseMemory {
   }
 
   private static String key(Pause pause) {
-    return pause.scope().word() + " " + pause.name();
+    // A later failover's pause takes the place of an earlier one.
+    return pause.failover().isPresent() ? "failover" : pause.scope().word() + " " + pause.name();
   }
 
   private boolean resumed(Switchboard board, Pause pause) {
-    Optional<PauseEntry> line = board.line(pause.scope(), pause.name());
+    String name =
+        pause
+            .failover()
+            .flatMap(seen -> board.failover().filter(latest -> latest.version() > seen))
+            .map(Failover::name)
+            .orElse(pause.name());
+    Optional<PauseEntry> line = board.line(pause.scope(), name);
     SortedSet<String> people = new TreeSet<>();
     line.stream()
         .flatMap(l -> l.resumes().stream())
-        .filter(resume -> believed(resume, pause))
+        .filter(resume -> believed(resume, pause, name))
         .forEach(resume -> people.add(resume.body().person().name()));
-    return people.size() >= pause.scope().resumers();
+    return people.size() >= pause.resumers();
   }
 
-  private boolean believed(Signed<SwitchRecord> resume, Pause pause) {
+  private boolean believed(Signed<SwitchRecord> resume, Pause pause, String name) {
     try {
       SwitchRecord order = verifier.verify(resume);
       return !order.paused()
           && order.scope() == pause.scope()
-          && order.name().equals(pause.name())
+          && order.name().equals(name)
           && order.at().isAfter(lost(pause) ? pause.since().minus(CLOCK_SKEW) : pause.since());
     } catch (RunbookException e) {
       LOG.debug("{}: {}", e.error().id(), e.getMessage());
@@ -93,8 +101,8 @@ public final class PauseMemory {
   }
 
   /**
-   * Whether this is the automatic pause after a lost board. Its time comes from Temporal's clock
-   * and a resume's from the starter's, so the comparison allows for skew.
+   * Whether this is the automatic pause after a lost board or a failover. Its time comes from
+   * Temporal's clock and a resume's from the starter's, so the comparison allows for skew.
    */
   private static boolean lost(Pause pause) {
     return pause.scope() == SwitchScope.EVERYTHING && pause.by().equals(Switchboard.LOST_BY);

@@ -9,14 +9,17 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.LostSwitches;
+import dev.tasuki.protocol.failover.Replication;
 import dev.tasuki.protocol.pause.Frozen;
 import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.protocol.pause.SwitchWaits;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.failover.SideWatch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -42,6 +45,7 @@ public final class SwitchWatch implements Switches, AutoCloseable {
   private static final long OLDEST_NANOS = Duration.ofSeconds(5).toNanos();
 
   private final SwitchboardSource source;
+  private final SideWatch side;
   private final PauseMemory memory;
   private final FreezeCalendar freezes;
   private final Function<String, Optional<Target>> places;
@@ -54,10 +58,12 @@ public final class SwitchWatch implements Switches, AutoCloseable {
 
   /**
    * @param from when it was asked for
+   * @param version the namespace's failover version before that
    */
-  private record Seen(Believed board, long from) {}
+  private record Seen(Believed board, long from, long version) {}
 
-  private record Believed(int revision, boolean lost, List<Pause> paused, List<Freeze> freezes) {}
+  private record Believed(
+      int revision, boolean lost, List<Pause> paused, List<Freeze> freezes, boolean fencing) {}
 
   /**
    * A watch that does not look by itself yet.
@@ -66,11 +72,13 @@ public final class SwitchWatch implements Switches, AutoCloseable {
    */
   public SwitchWatch(
       SwitchboardSource source,
+      SideWatch side,
       PauseMemory memory,
       FreezeCalendar freezes,
       Function<String, Optional<Target>> places,
       LongSupplier nanos) {
     this.source = source;
+    this.side = side;
     this.memory = memory;
     this.freezes = freezes;
     this.places = places;
@@ -92,8 +100,16 @@ public final class SwitchWatch implements Switches, AutoCloseable {
   }
 
   private void lookQuietly(boolean busy) {
+    if (side.standingBy().isPresent()) {
+      return;
+    }
+    boolean urgent =
+        busy
+            || failing
+            || seen.filter(it -> it.board().fencing() || isOutdated(it, side.lastReplication()))
+                .isPresent();
     try {
-      var _ = look(nanos.getAsLong() - (busy || failing ? 0 : WHILE_IDLE_NANOS));
+      var _ = look(nanos.getAsLong() - (urgent ? 0 : WHILE_IDLE_NANOS));
       failing = false;
     } catch (RuntimeException e) {
       // Told once; handlers look themselves, and refuse with the reason.
@@ -114,16 +130,26 @@ public final class SwitchWatch implements Switches, AutoCloseable {
       return known.get().board();
     }
     long from = nanos.getAsLong();
-    Switchboard read = source.read();
+    Replication replication = side.replication();
+    Switchboard read = source.read(replication, side.fencing(replication.version()));
+    read.failover().ifPresent(side::tookOver);
+    boolean fencing =
+        read.failover().filter(it -> it.fencing() == Failover.Fencing.WAITING).isPresent();
     Believed board =
-        new Believed(read.revision(), read.lost(), memory.believe(read), freezes.all(read));
-    seen = Optional.of(new Seen(board, from));
+        new Believed(
+            read.revision(), read.lost(), memory.believe(read), freezes.all(read), fencing);
+    seen = Optional.of(new Seen(board, from, replication.version()));
     return board;
   }
 
-  /** For health: present while everything is paused after a loss. */
+  private static boolean isOutdated(Seen known, Replication now) {
+    return known.version() != now.version();
+  }
+
+  /** For health: present while everything is paused after a loss or a failover. */
   public Optional<Diagnosis> warning() {
-    return seen.filter(known -> known.board().lost()).map(_ -> LostSwitches.WARNING);
+    return seen.filter(_ -> side.standingBy().isEmpty())
+        .flatMap(known -> LostSwitches.warning(known.board().lost(), known.board().paused()));
   }
 
   /** All freezes, with those that are declared at this moment. */
@@ -147,8 +173,11 @@ public final class SwitchWatch implements Switches, AutoCloseable {
 
   @Override
   public void check(Change change) {
+    Replication replication = side.replication();
     long now = nanos.getAsLong();
-    Optional<Believed> fresh = seen.filter(s -> now - s.from() <= OLDEST_NANOS).map(Seen::board);
+    Optional<Believed> fresh =
+        seen.filter(s -> now - s.from() <= OLDEST_NANOS && !isOutdated(s, replication))
+            .map(Seen::board);
     if (fresh.filter(board -> refusal(board, change).isEmpty()).isEmpty()) {
       refusal(lookNow(now), change)
           .ifPresent(
@@ -156,6 +185,18 @@ public final class SwitchWatch implements Switches, AutoCloseable {
                 throw off;
               });
     }
+    // Last, because reading the board may have taken longer than the lease.
+    side.checkActive();
+  }
+
+  @Override
+  public void checkActive() {
+    side.checkActive();
+  }
+
+  @Override
+  public Replication replication() {
+    return side.replication();
   }
 
   private Optional<SwitchedOff> refusal(Believed board, Change change) {
@@ -163,6 +204,10 @@ public final class SwitchWatch implements Switches, AutoCloseable {
     int revision = board.revision();
     Optional<SwitchedOff> pause =
         stopping(board, call).map(p -> SwitchedOff.paused(revision, p.withWayOn()));
+    if (pause.isEmpty() && board.fencing()) {
+      return Optional.of(
+          SwitchedOff.paused(revision, Text.of("failover.fencing", SideWatch.FENCING.toSeconds())));
+    }
     if (pause.isPresent() || !change.freezes()) {
       return pause;
     }

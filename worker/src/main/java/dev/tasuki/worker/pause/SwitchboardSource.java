@@ -1,5 +1,7 @@
 package dev.tasuki.worker.pause;
 
+import dev.tasuki.protocol.failover.Replication;
+import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.pause.Switchboard;
 
 /** Where a worker reads what is paused. */
@@ -11,5 +13,5 @@ public interface SwitchboardSource {
    * @throws dev.tasuki.problem.RunbookException {@code SWITCHES_UNKNOWN} where it cannot be rebuilt
    *     yet, {@code TEMPORAL_UNREACHABLE} where nobody answers
    */
-  Switchboard read();
+  Switchboard read(Replication replication, Failover.Fencing fencing);
 }

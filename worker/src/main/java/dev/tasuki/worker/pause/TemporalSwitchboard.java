@@ -2,6 +2,8 @@ package dev.tasuki.worker.pause;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.failover.Replication;
+import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
@@ -17,9 +19,9 @@ public final class TemporalSwitchboard implements SwitchboardSource {
   }
 
   @Override
-  public Switchboard read() {
+  public Switchboard read(Replication replication, Failover.Fencing fencing) {
     try {
-      return follower.read();
+      return follower.read(replication, fencing);
     } catch (RunbookException e) {
       throw e;
     } catch (RuntimeException e) {

@@ -24,6 +24,7 @@ import dev.tasuki.runs.payload.SharedStore;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.failover.SideWatch;
 import io.micronaut.context.annotation.Context;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -55,6 +56,7 @@ public final class AlertmanagerRelay {
   private final Optional<SharedStore> store;
   private final AlertPosts posts;
   private final Outbound outbound;
+  private final SideWatch side;
   private final RepeatedReads<Source> readers =
       new RepeatedReads<>(Reader::new, source -> source.poll().every());
   private final Map<Source, Text> problems = new ConcurrentHashMap<>();
@@ -63,7 +65,9 @@ public final class AlertmanagerRelay {
       TasukiConfiguration configuration,
       Secrets secrets,
       ConfiguredClusters clusters,
-      PayloadStores payloads) {
+      PayloadStores payloads,
+      SideWatch side) {
+    this.side = side;
     this.configuration = configuration;
     this.clusters = clusters;
     this.store = payloads.store();
@@ -142,6 +146,10 @@ public final class AlertmanagerRelay {
 
     @Override
     public void run() {
+      if (side.standingBy().isPresent()) {
+        problems.remove(source);
+        return;
+      }
       Optional<Text> problem;
       try {
         problem = read();

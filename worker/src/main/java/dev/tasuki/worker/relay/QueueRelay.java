@@ -9,6 +9,7 @@ import dev.tasuki.configuration.alert.AlertSettings.SqsQueue;
 import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.targets.Pools;
+import dev.tasuki.workflows.failover.SideWatch;
 import io.micronaut.context.annotation.Context;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -37,12 +38,15 @@ final class QueueRelay {
 
   private final ConfiguredAccounts accounts;
   private final SdkCalls calls;
+  private final SideWatch side;
 
   QueueRelay(
       TasukiConfiguration configuration,
       Secrets secrets,
       ConfiguredAccounts accounts,
-      SdkCalls calls) {
+      SdkCalls calls,
+      SideWatch side) {
+    this.side = side;
     this.configuration = configuration;
 
     this.accounts = accounts;
@@ -79,7 +83,7 @@ final class QueueRelay {
         new AlertQueue(accounts, calls, integration.settings().queue().orElseThrow());
     try {
       boolean failed = false;
-      while (!failed && readers.isWanted(integration)) {
+      while (!failed && readers.isWanted(integration) && side.standingBy().isEmpty()) {
 
         var answers =
             queue.receive().stream()

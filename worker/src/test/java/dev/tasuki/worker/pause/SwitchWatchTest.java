@@ -12,8 +12,11 @@ import dev.tasuki.configuration.policy.Freeze;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.protocol.failover.Replication;
+import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.signed.CommandRecord;
@@ -24,6 +27,7 @@ import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.failover.SideWatch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -57,10 +61,21 @@ final class SwitchWatchTest {
   private long nanos;
   private int orders;
 
+  private Replication replication = Replication.NONE;
+  private final SideWatch side =
+      new SideWatch(
+          () -> replication,
+          Optional.empty(),
+          Optional.empty(),
+          Journal.NONE,
+          () -> clock,
+          () -> ++nanos);
+
   @AutoClose
   private final SwitchWatch watch =
       new SwitchWatch(
-          this::read,
+          (_, _) -> read(),
+          side,
           new PauseMemory(KEYS.verifier()),
           new FreezeCalendar(List.of(FREEZE), KEYS.verifier(), () -> clock),
           name -> Optional.of(PROD).filter(place -> place.name().equals(name)),
@@ -327,5 +342,35 @@ final class SwitchWatchTest {
 
     assertThat(skewed.believe(resumed)).isEmpty();
     assertThat(later.believe(resumed)).hasSize(1);
+  }
+
+  private void failOver(long version, Failover.Fencing fencing) {
+    replication = new Replication(true, version, "osaka", List.of(), List.of());
+    board = board.failedOver(new Failover(version, "osaka", Instant.EPOCH, fencing), Instant.EPOCH);
+  }
+
+  @Test
+  void aFailoverStopsTheVeryNextChangeUntilItIsConfirmedAndFenced() {
+    replication = new Replication(true, 1, "tokyo", List.of(), List.of());
+    passes(RUN, PROD);
+
+    failOver(2, Failover.Fencing.WAITING);
+    stops(RUN, PROD, "tasuki resume --failover 2");
+    turn(SwitchScope.EVERYTHING, Failover.name(2), false, "ken");
+    stops(RUN, PROD, "the workers of the old side must have stopped");
+    failOver(2, Failover.Fencing.DONE);
+    passes(RUN, PROD);
+  }
+
+  @Test
+  void onlyASignedConfirmationOfTheSameOrALaterFailoverEndsItsPause() {
+    failOver(2, Failover.Fencing.BY_HAND);
+    stops(RUN, PROD, "Make sure that no worker of the old side");
+
+    board = board.with(order(OTHERS, SwitchScope.EVERYTHING, Failover.name(2), false, "ken"));
+    stops(RUN, PROD, "--failover 2");
+    failOver(11, Failover.Fencing.BY_HAND);
+    turn(SwitchScope.EVERYTHING, Failover.name(11), false, "ken");
+    passes(RUN, PROD);
   }
 }

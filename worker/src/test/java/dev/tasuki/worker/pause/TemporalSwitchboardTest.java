@@ -1,6 +1,7 @@
 package dev.tasuki.worker.pause;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
@@ -8,9 +9,11 @@ import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.JournalledSwitches;
 import dev.tasuki.journal.store.Journals;
 import dev.tasuki.journal.store.PayloadStores;
+import dev.tasuki.protocol.failover.Replication;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.protocol.journal.SignedEntries;
+import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.signed.Answer;
@@ -25,6 +28,7 @@ import dev.tasuki.workflows.pause.recovery.SwitchesRecovery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -58,6 +62,8 @@ final class TemporalSwitchboardTest {
   private SwitchesDatabase temporal = new SwitchesDatabase(KEYS.verifier());
   private Journal journal = Journal.NONE;
   private TasukiConfiguration configuration;
+  private Replication replication = Replication.NONE;
+  private Failover.Fencing fencing = Failover.Fencing.BY_HAND;
   private int clicks;
 
   TemporalSwitchboardTest(@TempDir Path folder) throws IOException {
@@ -98,8 +104,19 @@ final class TemporalSwitchboardTest {
         clock);
   }
 
-  private TemporalSwitchboard newWorker() {
-    return new TemporalSwitchboard(newProcess());
+  /**
+   * A worker's view of the board, in a namespace that is replicated as {@link #replication} says.
+   */
+  private final class Worker {
+    private final TemporalSwitchboard source = new TemporalSwitchboard(newProcess());
+
+    Switchboard read() {
+      return source.read(replication, fencing);
+    }
+  }
+
+  private Worker newWorker() {
+    return new Worker();
   }
 
   private void loseDatabase() {
@@ -183,7 +200,7 @@ final class TemporalSwitchboardTest {
   @Test
   void aTerminatedWorkflowIsRebuiltFromTheJournal() throws IOException {
     configure(STORE + JOURNAL);
-    TemporalSwitchboard worker = newWorker();
+    Worker worker = newWorker();
     worker.read();
     work();
     assertThat(stops(worker.read())).containsExactly("prod-a by ken", "year-end");
@@ -196,7 +213,7 @@ final class TemporalSwitchboardTest {
   @Test
   void anEmptyDatabaseGetsEveryStopOfTheJournalAndNoResumeThatNeverCounted() throws IOException {
     configure(JOURNAL);
-    TemporalSwitchboard worker = newWorker();
+    Worker worker = newWorker();
     worker.read();
     work();
     worker.read();
@@ -222,7 +239,7 @@ final class TemporalSwitchboardTest {
   @Test
   void aRestoredDatabaseCatchesUpWithTheJournal() throws IOException {
     configure(STORE + JOURNAL);
-    TemporalSwitchboard worker = newWorker();
+    Worker worker = newWorker();
     worker.read();
     turn("prod-c", true, "ken");
     freeze("old", true);
@@ -242,7 +259,7 @@ final class TemporalSwitchboardTest {
   void withoutAJournalALostOrRestoredDatabaseIsPausedOnceUntilTwoResume(boolean restored)
       throws IOException {
     configure(STORE);
-    TemporalSwitchboard worker = newWorker();
+    Worker worker = newWorker();
     Switchboard backup = worker.read();
     work();
     worker.read();
@@ -267,7 +284,7 @@ final class TemporalSwitchboardTest {
 
   @Test
   void aRunningWorkerGivesBackWhatItKnewWhenAStarterWasFirst() {
-    TemporalSwitchboard worker = newWorker();
+    Worker worker = newWorker();
     worker.read();
     work();
     worker.read();
@@ -279,7 +296,7 @@ final class TemporalSwitchboardTest {
   @Test
   void aCopyThatWasEditedInTheJournalIsNotBelieved() throws IOException {
     configure(STORE + JOURNAL);
-    TemporalSwitchboard worker = newWorker();
+    Worker worker = newWorker();
     worker.read();
     work();
     worker.read();
@@ -292,5 +309,93 @@ final class TemporalSwitchboardTest {
     }
     loseDatabase();
     assertThat(stops(newWorker().read())).containsExactly("by tasuki");
+  }
+
+  private void failOver(long version, Duration ago) {
+    replication =
+        new Replication(
+            true,
+            version,
+            "osaka",
+            List.of("tokyo", "osaka"),
+            List.of(Instant.EPOCH, begun.minus(ago)));
+  }
+
+  private void confirm(long version) {
+    clicks++;
+    SwitchRecord order =
+        new SwitchRecord(
+            SwitchScope.EVERYTHING,
+            Failover.name(version),
+            false,
+            new Person("ken", List.of()),
+            "",
+            "c" + clicks,
+            begun.plusMillis(clicks));
+    temporal.switches().update(SwitchesWorkflow.SWITCH, Answer.class, journalled(order));
+  }
+
+  @Test
+  void aFailoverThatHasLostPausesIsConfirmedInOneStep() throws IOException {
+    configure(STORE);
+    Worker worker = newWorker();
+    worker.read();
+    turn("prod-c", true, "ken");
+    Switchboard replicated = worker.read();
+    work();
+    worker.read();
+    loseDatabase();
+    temporal.restore(replicated);
+    failOver(2, Duration.ZERO);
+
+    assertThat(stops(newWorker().read())).containsExactly("failover 2 by tasuki", "prod-c by ken");
+    assertThatThrownBy(() -> turn("", false, "ken"))
+        .rootCause()
+        .hasMessageContaining("resume --failover 2");
+    confirm(2);
+    assertThat(stops(newWorker().read())).containsExactly("prod-c by ken");
+
+    failOver(11, Duration.ZERO);
+    assertThat(stops(newWorker().read())).contains("failover 11 by tasuki");
+    assertThatThrownBy(() -> confirm(2)).rootCause().hasMessageContaining("resume --failover 11");
+  }
+
+  @Test
+  void confirmingAFailoverDoesNotLiftTheKillSwitch() {
+    Worker worker = newWorker();
+    worker.read();
+    turn("", true, "chie");
+    failOver(2, Duration.ZERO);
+    worker.read();
+
+    confirm(2);
+
+    assertThat(stops(worker.read())).containsExactly("by chie");
+  }
+
+  @Test
+  void aSecondClusterOrAFailoverLongAgoPausesNothing() {
+    newWorker().read();
+
+    replication = new Replication(true, 1, "tokyo", List.of("tokyo", "osaka"), List.of(begun));
+    assertThat(stops(newWorker().read())).isEmpty();
+    failOver(2, Duration.ofDays(2));
+    assertThat(stops(newWorker().read())).isEmpty();
+  }
+
+  @Test
+  void aStandbyThatStartsLateOrWithoutTheBoardStillAsks() throws IOException {
+    configure("failover: { cluster: osaka }");
+    failOver(2, Duration.ofDays(2));
+    fencing = Failover.Fencing.WAITING;
+    Worker worker = newWorker();
+
+    assertThat(stops(worker.read())).containsExactly("failover 2 by tasuki");
+    confirm(2);
+    fencing = Failover.Fencing.DONE;
+    assertThat(stops(worker.read())).isEmpty();
+    fencing = Failover.Fencing.WAITING;
+    assertThat(newWorker().read().failover().orElseThrow().fencing())
+        .isEqualTo(Failover.Fencing.DONE);
   }
 }

@@ -260,7 +260,17 @@ public final class Interpreter {
 
   /** Returns the end of the run again, with a warning about {@link #hasForgotten such changes}. */
   public RunOrder.Finish warnOfForgottenChanges() {
-    return end.withForgottenChanges();
+    return end.withWarning(Text.of("left-open.forgotten", run.reference.workflowId()));
+  }
+
+  /** Whether the run may have made changes on the other side before a failover at this time. */
+  public boolean mayHaveChangedBefore(Instant failover) {
+    return new ForgottenChanges(run).mayPrecede(failover);
+  }
+
+  /** Returns the end of the run again, with a warning that its changes may not all be listed. */
+  public RunOrder.Finish warnOfFailover() {
+    return end.withWarning(Text.of("left-open.failed-over", run.reference.workflowId()));
   }
 
   /** Adds a note for users that is about the whole run. */
@@ -323,6 +333,7 @@ public final class Interpreter {
       case Event.Commanded commanded -> heldSteps.carryOut(commanded.command());
       case Event.SwitchLifted _ -> {
         pause.watchParent();
+        locks.askAgain();
         attempts.lifted();
       }
       case Event.Switched switched -> {

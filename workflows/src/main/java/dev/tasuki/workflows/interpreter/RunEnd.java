@@ -118,8 +118,8 @@ final class RunEnd {
     run.memory.remark.ifPresent(remark -> keepRemark(ending, remark));
   }
 
-  RunOrder.Finish withForgottenChanges() {
-    run.memory.leftOpen.put("", Text.of("left-open.forgotten", run.reference.workflowId()));
+  RunOrder.Finish withWarning(Text ofForgottenChanges) {
+    run.memory.leftOpen.put("", ofForgottenChanges);
     return result(run.memory.ending.orElseThrow(), true);
   }
 

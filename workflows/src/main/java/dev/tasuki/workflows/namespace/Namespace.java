@@ -1,11 +1,14 @@
 package dev.tasuki.workflows.namespace;
 
 import dev.tasuki.configuration.temporal.TemporalSettings;
+import dev.tasuki.protocol.failover.Replication;
 import dev.tasuki.runs.view.RunAttribute;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.enums.v1.TaskQueueType;
 import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;
 import io.temporal.api.operatorservice.v1.OperatorServiceGrpc;
+import io.temporal.api.replication.v1.ClusterReplicationConfig;
+import io.temporal.api.replication.v1.FailoverStatus;
 import io.temporal.api.taskqueue.v1.TaskQueue;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceResponse;
@@ -38,14 +41,32 @@ public final class Namespace {
 
   /** How long closed runs are kept; zero where the server does not say. */
   public Duration retention() {
-    DescribeNamespaceResponse described =
-        stubs
-            .blockingStub()
-            .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
-            .describeNamespace(
-                DescribeNamespaceRequest.newBuilder().setNamespace(place.namespace()).build());
     return Duration.ofSeconds(
-        described.getConfig().getWorkflowExecutionRetentionTtl().getSeconds());
+        describe().getConfig().getWorkflowExecutionRetentionTtl().getSeconds());
+  }
+
+  public Replication replication() {
+    DescribeNamespaceResponse described = describe();
+    return new Replication(
+        described.getIsGlobalNamespace(),
+        described.getFailoverVersion(),
+        described.getReplicationConfig().getActiveClusterName(),
+        described.getReplicationConfig().getClustersList().stream()
+            .map(ClusterReplicationConfig::getClusterName)
+            .toList(),
+        described.getFailoverHistoryList().stream()
+            .map(FailoverStatus::getFailoverTime)
+            .map(at -> Instant.ofEpochSecond(at.getSeconds(), at.getNanos()))
+            .sorted()
+            .toList());
+  }
+
+  private DescribeNamespaceResponse describe() {
+    return stubs
+        .blockingStub()
+        .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
+        .describeNamespace(
+            DescribeNamespaceRequest.newBuilder().setNamespace(place.namespace()).build());
   }
 
   /** The search attributes that it has now. */

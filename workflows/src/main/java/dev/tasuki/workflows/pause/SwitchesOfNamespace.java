@@ -6,6 +6,7 @@ import static dev.tasuki.workflows.handler.InWorkflow.now;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.incidents.model.RestrictedIds;
 import dev.tasuki.protocol.pause.SwitchWait;
+import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signature.Verifier;
@@ -213,6 +214,9 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
   }
 
   private static Text message(SwitchRecord order, boolean still) {
+    if (order.scope() == SwitchScope.EVERYTHING && !order.name().isEmpty()) {
+      return Text.of("failover.confirmed");
+    }
     Text what =
         switch (order.scope()) {
           case EVERYTHING -> Text.of("pause.everything");
@@ -228,6 +232,16 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
   @Override
   public Answer restored(Restore restore) {
     board = board.recovered(restore.beyond(), restore.incomplete(), now());
+    show();
+    return new Answer(true, Text.EMPTY);
+  }
+
+  @Override
+  public Answer failedOver(Failover failover) {
+    board = board.failedOver(failover, now());
+    // The end of the fencing lets runs go on, if a member has confirmed already.
+    liftedAt = board.revision();
+    tell = true;
     show();
     return new Answer(true, Text.EMPTY);
   }

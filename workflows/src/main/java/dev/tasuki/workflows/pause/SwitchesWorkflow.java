@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.pause;
 
 import dev.tasuki.protocol.pause.SwitchWait;
+import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.FreezeRecord;
@@ -27,6 +28,7 @@ public interface SwitchesWorkflow {
   String SWITCH = "switch";
   String FREEZE = "freeze";
   String RESTORED = "restored";
+  String FAILED_OVER = "failedOver";
   String AWAIT = "await";
   String BOARD = "board";
 
@@ -68,6 +70,12 @@ public interface SwitchesWorkflow {
       name = RESTORED,
       description = "The database was restored; may pause everything. Sent by a worker.")
   Answer restored(Restore restore);
+
+  /** It pauses everything. Only a member's signed order resumes that. */
+  @UpdateMethod(
+      name = FAILED_OVER,
+      description = "The namespace has failed over; pauses everything. Sent by a worker.")
+  Answer failedOver(Failover failover);
 
   /** Subscribes a blocked run, which is signalled when a pause or freeze is lifted. */
   @SignalMethod(

@@ -6,6 +6,7 @@ import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.json.JsonSize;
+import dev.tasuki.workflows.pause.SwitchesState;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.api.failure.v1.Failure;
 import io.temporal.common.converter.CodecDataConverter;
@@ -83,7 +84,7 @@ public final class TasukiData {
 
   /**
    * Keeps run views out of the payload store. Query results are in no history, and storing each one
-   * would fill the store.
+   * would fill the store. The pauses stay out too, because every change in a standby needs them.
    */
   private static final class ViewsWhole extends JacksonJsonPayloadConverter {
     private ViewsWhole(ObjectMapper mapper) {
@@ -93,7 +94,9 @@ public final class TasukiData {
     @Override
     public Optional<Payload> toData(Object value) {
       Optional<Payload> data = super.toData(value);
-      return value instanceof RunView ? data.map(ClaimCheck::whole) : data;
+      return value instanceof RunView || (value instanceof SwitchesState && fitsWhole(value))
+          ? data.map(ClaimCheck::whole)
+          : data;
     }
   }
 

@@ -24,7 +24,9 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Writes what a run asks, counts and concludes, within the workflow task that does so. A task whose
@@ -34,6 +36,7 @@ import java.util.function.Function;
 final class RunJournal {
   private final Journal journal;
   private final Verifier keys;
+  private final Supplier<Optional<Instant>> failover;
 
   /** Absent where there is no journal, or no run. */
   private final Optional<Started.Fine> run;
@@ -53,19 +56,27 @@ final class RunJournal {
 
   /** A journal that writes nothing. */
   static RunJournal none() {
-    return new RunJournal(Journal.NONE, new Verifier(new TreeMap<>()), Optional.empty());
+    return new RunJournal(
+        Journal.NONE, new Verifier(new TreeMap<>()), Optional.empty(), Optional::empty);
   }
 
-  RunJournal(Journal journal, Verifier keys, Started started) {
+  RunJournal(
+      Journal journal, Verifier keys, Started started, Supplier<Optional<Instant>> failover) {
     this(
         journal,
         keys,
         !journal.equals(Journal.NONE) && started instanceof Started.Fine fine
             ? Optional.of(fine)
-            : Optional.empty());
+            : Optional.empty(),
+        failover);
   }
 
-  private RunJournal(Journal journal, Verifier keys, Optional<Started.Fine> run) {
+  private RunJournal(
+      Journal journal,
+      Verifier keys,
+      Optional<Started.Fine> run,
+      Supplier<Optional<Instant>> failover) {
+    this.failover = failover;
     this.journal = journal;
     this.keys = keys;
     this.run = run;
@@ -112,11 +123,22 @@ final class RunJournal {
     }
   }
 
+  /** The end of the run, with a warning if its list of changes may be incomplete. */
+  RunOrder.Finish completed(Interpreter ended, RunOrder.Finish finish) {
+    if (isSo("tasuki-forgotten-changes", () -> confirmsLoss(ended))) {
+      return ended.warnOfForgottenChanges();
+    }
+    return isSo(
+            "tasuki-failed-over",
+            () -> failover.get().filter(ended::mayHaveChangedBefore).isPresent())
+        ? ended.warnOfFailover()
+        : finish;
+  }
+
   /** Only a yes leaves a marker in the history, from which a replay takes the answer. */
-  boolean knowsMoreThan(Interpreter ended) {
-    return (WorkflowUnsafe.isReplaying() || confirmsLoss(ended))
-        && Workflow.getVersion("tasuki-forgotten-changes", Workflow.DEFAULT_VERSION, 1)
-            != Workflow.DEFAULT_VERSION;
+  private static boolean isSo(String marker, BooleanSupplier question) {
+    return (WorkflowUnsafe.isReplaying() || question.getAsBoolean())
+        && Workflow.getVersion(marker, Workflow.DEFAULT_VERSION, 1) != Workflow.DEFAULT_VERSION;
   }
 
   /** This process may have read another worker's intent, and not yet that it came to nothing. */

@@ -49,6 +49,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -136,6 +137,19 @@ public final class RunbookWorkflow implements DynamicWorkflow {
       boolean hasPayloadStore,
       Locale language,
       ZoneId zone) {
+    register(worker, verifier, watcher, journal, Optional::empty, hasPayloadStore, language, zone);
+  }
+
+  /** The same. {@code failover} gives the last one that has left entries out of this journal. */
+  public static void register(
+      Worker worker,
+      Verifier verifier,
+      RunWatcher watcher,
+      Journal journal,
+      Supplier<Optional<Instant>> failover,
+      boolean hasPayloadStore,
+      Locale language,
+      ZoneId zone) {
     Signatures signatures = new Signatures(verifier, journal);
     worker.registerWorkflowImplementationFactory(
         RunbookWorkflow.class,
@@ -144,7 +158,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
                 arguments,
                 signatures,
                 watcher,
-                run -> new RunJournal(journal, verifier, run),
+                run -> new RunJournal(journal, verifier, run, failover),
                 hasPayloadStore,
                 language,
                 zone),
@@ -328,12 +342,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
           tell(child.workflowId(), RunOperations.ALERT_RESOLVED, child.at());
       case RunOrder.ReleaseLock lock -> release(lock);
       case RunOrder.Finish finish ->
-          outcome =
-              Optional.of(
-                  RunOutcome.of(
-                      journal.knowsMoreThan(interpreter())
-                          ? interpreter().warnOfForgottenChanges()
-                          : finish));
+          outcome = Optional.of(RunOutcome.of(journal.completed(interpreter(), finish)));
     }
   }
 

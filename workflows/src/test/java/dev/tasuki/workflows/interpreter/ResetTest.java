@@ -13,15 +13,21 @@ import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.systems.DoTask;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ActionPhase;
+import dev.tasuki.runs.pause.Failover;
+import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -227,5 +233,47 @@ final class ResetTest {
             .abort("", true);
     world.hasRan("cordon").pass(SETTLE);
     world.hasRan("cordon", "cordon/undo/back").ended(RunState.ABORTED);
+  }
+
+  private static World failedOver() {
+    return World.of(action("a", "replace"), action("b", "replace"))
+        .setBack("replace", Failover.name(2))
+        .probes("replace", new ProbeAnswer.DidNotHappen("nothing has our mark"))
+        .go()
+        .pass(SETTLE);
+  }
+
+  @Test
+  void afterAFailoverEvenAChangeThatDidNotHappenWaitsForOneWordOfAPerson() {
+    World world = failedOver().pass(Duration.ofHours(1)).hasRan("a");
+
+    HeldStep held = world.view().open().held().getFirst();
+    assertThat(held.why()).contains("may have aborted");
+    assertThat(held.unknown()).isFalse();
+    world.retry("a").pass(SETTLE).ended(RunState.DONE);
+  }
+
+  @Test
+  void aRetryFromTheOldSideDoesNotAnswerALaterHoldWithTheSameNumber() {
+    World world = failedOver();
+    HeldStep held = world.view().open().held().getFirst();
+
+    assertThat(world.refusal(retryAt(world, held, held.since().minusSeconds(30))))
+        .contains("from before the failover");
+    world.send(retryAt(world, held, held.since())).pass(SETTLE).ended(RunState.DONE);
+  }
+
+  private static CommandRecord retryAt(World world, HeldStep held, Instant at) {
+    return new CommandRecord(
+        world.view().id(),
+        world.view().start().firstRunId(),
+        held.path(),
+        held.revision(),
+        WayOn.RETRY,
+        false,
+        new Person("ken", List.of("@sre")),
+        "",
+        "late",
+        at);
   }
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.journal.store;
 
+import dev.tasuki.configuration.FailoverSettings;
 import dev.tasuki.configuration.JournalSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
@@ -66,6 +67,17 @@ public final class JournalledSwitches implements SwitchboardCopies {
     return configuration
         .journal()
         .<SwitchboardCopies>map(at -> new JournalledSwitches(at, secrets, journal, clock))
+        .orElse(NONE);
+  }
+
+  /** In the journal of the other side of a failover, which is only read. */
+  public static SwitchboardCopies ofOtherSide(
+      TasukiConfiguration configuration, Secrets secrets, InstantSource clock) {
+    return configuration
+        .failover()
+        .flatMap(FailoverSettings::otherJournal)
+        .flatMap(at -> configuration.journal().map(own -> own.readAt(at)))
+        .<SwitchboardCopies>map(at -> new JournalledSwitches(at, secrets, Journal.NONE, clock))
         .orElse(NONE);
   }
 

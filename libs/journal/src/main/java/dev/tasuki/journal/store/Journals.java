@@ -1,5 +1,6 @@
 package dev.tasuki.journal.store;
 
+import dev.tasuki.configuration.FailoverSettings;
 import dev.tasuki.configuration.FileState;
 import dev.tasuki.configuration.JournalSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -37,6 +39,15 @@ public final class Journals {
       case JournalSettings.InS3 at -> new JournalBucket(at, secrets);
       case JournalSettings.InPostgresql at -> new JournalTable(at, secrets);
     };
+  }
+
+  /** The journal of the other side of a failover, if tasuki.yml names it. Never write to it. */
+  public static Optional<JournalStore> otherStore(
+      TasukiConfiguration configuration, Secrets secrets) {
+    return configuration
+        .failover()
+        .flatMap(FailoverSettings::otherJournal)
+        .map(at -> store(at, secrets));
   }
 
   /**

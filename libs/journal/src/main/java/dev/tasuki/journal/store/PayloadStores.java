@@ -1,6 +1,7 @@
 package dev.tasuki.journal.store;
 
 import dev.tasuki.configuration.EvidenceSettings;
+import dev.tasuki.configuration.FailoverSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
@@ -30,7 +31,19 @@ public final class PayloadStores implements AutoCloseable {
 
   /** Connects on first use. */
   public static PayloadStores of(TasukiConfiguration configuration, Secrets secrets) {
-    EvidenceSettings at = configuration.evidence();
+    return of(configuration.evidence(), configuration, secrets);
+  }
+
+  /** The store that both sides of a failover consult. It has no place if none is configured. */
+  public static PayloadStores ofWitness(TasukiConfiguration configuration, Secrets secrets) {
+    return of(
+        configuration.failover().flatMap(FailoverSettings::witness).orElse(EvidenceSettings.NONE),
+        configuration,
+        secrets);
+  }
+
+  private static PayloadStores of(
+      EvidenceSettings at, TasukiConfiguration configuration, Secrets secrets) {
     return new PayloadStores(
         at.folder(),
         at.s3()

@@ -3,11 +3,12 @@ package dev.tasuki.protocol.api;
 import java.util.Optional;
 
 /**
- * {@code POST /api/v1/switches}; exactly one of run, target and everything.
+ * {@code POST /api/v1/switches}; exactly one of run, target, everything and failover.
  *
  * @param action {@code pause} or {@code resume}
  * @param run whole id, or the beginning of its last part
  * @param reason required to pause; at most 1,000 characters
+ * @param failover the version of the failover that a resume confirms
  */
 public record SwitchRequest(
     String action,
@@ -15,4 +16,15 @@ public record SwitchRequest(
     Optional<String> target,
     boolean everything,
     String reason,
-    String clickId) {}
+    String clickId,
+    Optional<Long> failover) {
+  public SwitchRequest(
+      String action,
+      Optional<String> run,
+      Optional<String> target,
+      boolean everything,
+      String reason,
+      String clickId) {
+    this(action, run, target, everything, reason, clickId, Optional.empty());
+  }
+}

@@ -4,12 +4,14 @@ import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Something that is paused now.
  *
  * @param name as {@link dev.tasuki.runs.signed.SwitchRecord#name}
- * @param by who paused it; {@code tasuki} where the record of switches was lost
+ * @param by who paused it; {@code tasuki} after a failover, or where the record of switches was
+ *     lost
  * @param resumedBy who has resumed it so far; not yet enough
  */
 public record Pause(
@@ -35,7 +37,22 @@ public record Pause(
     return reason.isBlank() ? paused : Text.join(": ", paused, reasonText());
   }
 
-  private Text reasonText() {
+  /** The version of the failover that has paused everything; empty for any other pause. */
+  public Optional<Long> failover() {
+    return scope == SwitchScope.EVERYTHING ? Failover.versionIn(name) : Optional.empty();
+  }
+
+  /** How many users have to resume it. */
+  public int resumers() {
+    return failover().isPresent() ? 1 : scope.resumers();
+  }
+
+  public Text reasonText() {
+    for (Failover.Fencing fencing : Failover.Fencing.values()) {
+      if (failover().isPresent() && reason.equals(fencing.advice().english())) {
+        return fencing.advice();
+      }
+    }
     if (reason.equals(Switchboard.LOST.english())) {
       return Switchboard.LOST;
     }
@@ -52,7 +69,8 @@ public record Pause(
     return switch (scope) {
       case RUN -> "tasuki resume " + name;
       case TARGET -> "tasuki resume --target " + name;
-      case EVERYTHING -> "tasuki resume --all";
+      case EVERYTHING ->
+          "tasuki resume " + failover().map(it -> "--failover " + it).orElse("--all");
     };
   }
 }

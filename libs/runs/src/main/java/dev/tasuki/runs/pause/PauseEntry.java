@@ -10,7 +10,8 @@ import java.util.Optional;
 /**
  * The latest pause and resume orders for one run, one target, or everything.
  *
- * @param pause the pause order; absent only for the global pause that follows a lost board
+ * @param pause the pause order; absent only for the global pause that follows a lost board or a
+ *     failover
  * @param resumes the resume orders since then, each from a different user
  */
 public record PauseEntry(
@@ -35,7 +36,11 @@ public record PauseEntry(
 
   /** Whether it is still paused. */
   boolean open() {
-    return resumes.size() < scope.resumers();
+    return resumes.size() < (ofFailover() ? 1 : scope.resumers());
+  }
+
+  boolean ofFailover() {
+    return scope == SwitchScope.EVERYTHING && !name.isEmpty();
   }
 
   List<String> resumers() {

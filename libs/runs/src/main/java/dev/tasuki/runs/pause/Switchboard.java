@@ -1,5 +1,6 @@
 package dev.tasuki.runs.pause;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.FreezeRecord;
@@ -21,13 +22,15 @@ import java.util.Optional;
  *     #RESUMED}, so that whoever saw them paused can verify who resumed them
  * @param freezes that were declared and not lifted
  * @param lifts the last order that lifted a freeze, for the last {@value #FREEZES} names
+ * @param failover the latest that a worker has noticed
  */
 public record Switchboard(
     int revision,
     Instant begun,
     List<PauseEntry> lines,
     List<Signed<FreezeRecord>> freezes,
-    List<Signed<FreezeRecord>> lifts) {
+    List<Signed<FreezeRecord>> lifts,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Failover> failover) {
   /** The author shown for the automatic, unsigned pause that follows a lost board. */
   public static final String LOST_BY = "tasuki";
 
@@ -38,6 +41,9 @@ public record Switchboard(
   private static final int PAUSED = 500;
   private static final int FREEZES = 100;
 
+  /** The other side may have counted some more orders, whose revisions must not look newer. */
+  private static final int LOST_ORDERS = 100;
+
   public Switchboard {
     lines = List.copyOf(lines);
     freezes = List.copyOf(freezes);
@@ -46,7 +52,7 @@ public record Switchboard(
 
   /** Nothing has ever been paused. */
   public static Switchboard empty(Instant now) {
-    return new Switchboard(0, now, List.of(), List.of(), List.of());
+    return new Switchboard(0, now, List.of(), List.of(), List.of(), Optional.empty());
   }
 
   /**
@@ -60,7 +66,8 @@ public record Switchboard(
         now,
         List.of(new PauseEntry(SwitchScope.EVERYTHING, "", Optional.empty(), List.of())),
         List.of(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   /**
@@ -73,17 +80,54 @@ public record Switchboard(
     Switchboard lost = afterLoss(now);
     int next = Math.max(lost.revision, Math.max(revision, beyond) + 1);
     if (!incomplete) {
-      return new Switchboard(next, begun, lines, freezes, lifts);
+      return new Switchboard(next, begun, lines, freezes, lifts, failover);
     }
     List<PauseEntry> all = new ArrayList<>(lines);
-    all.removeIf(line -> line.scope() == SwitchScope.EVERYTHING);
+    all.removeIf(line -> line.scope() == SwitchScope.EVERYTHING && !line.ofFailover());
     all.addAll(lost.lines);
-    return new Switchboard(next, now, all, freezes, lifts);
+    return new Switchboard(next, now, all, freezes, lifts, failover);
+  }
+
+  /**
+   * The board after a worker has reported a failover. A new one pauses everything. A later report
+   * of the same one can only say how its fencing stands.
+   */
+  public Switchboard failedOver(Failover reported, Instant now) {
+    if (!isNews(reported)) {
+      return this;
+    }
+    if (failover.filter(known -> known.version() == reported.version()).isPresent()) {
+      return new Switchboard(revision + 1, begun, lines, freezes, lifts, Optional.of(reported));
+    }
+    List<PauseEntry> all = new ArrayList<>(lines);
+    all.removeIf(PauseEntry::ofFailover);
+    all.addFirst(
+        new PauseEntry(SwitchScope.EVERYTHING, reported.name(), Optional.empty(), List.of()));
+    int next = Math.max(afterLoss(now).revision, revision) + LOST_ORDERS;
+    return new Switchboard(next, begun, all, freezes, lifts, Optional.of(reported));
+  }
+
+  /** Whether this report would change the board. */
+  public boolean isNews(Failover reported) {
+    return failover
+        .map(
+            known ->
+                known.version() < reported.version()
+                    || (known.version() == reported.version()
+                        && known.fencing() == Failover.Fencing.WAITING
+                        && reported.fencing() != Failover.Fencing.WAITING))
+        .orElse(true);
+  }
+
+  /** The pause after a failover, until a member has confirmed it. */
+  public Optional<Pause> unconfirmed() {
+    return failover.flatMap(it -> pause(SwitchScope.EVERYTHING, it.name()));
   }
 
   /** Whether everything is paused since the record before this one was lost. */
   public boolean lost() {
-    return lines.stream().anyMatch(line -> line.open() && line.pause().isEmpty());
+    return lines.stream()
+        .anyMatch(line -> line.open() && line.pause().isEmpty() && !line.ofFailover());
   }
 
   /** What is paused, in the order of {@link #lines}. */
@@ -104,6 +148,10 @@ public record Switchboard(
   }
 
   private Pause shown(PauseEntry line) {
+    if (line.ofFailover() && failover.isPresent()) {
+      String advice = failover.get().fencing().advice().english();
+      return new Pause(line.scope(), line.name(), LOST_BY, advice, failover.get().at(), List.of());
+    }
     return line.pause()
         .map(Signed::body)
         .map(
@@ -173,7 +221,7 @@ public record Switchboard(
       throw new RunbookException(
           RunbookError.SWITCH_REFUSED,
           switch (order.scope()) {
-            case EVERYTHING -> Text.of("not-paused.all");
+            case EVERYTHING -> notPaused(order);
             case RUN -> Text.of("not-paused.one-run", order.name());
             case TARGET -> Text.of("not-paused.one-target", order.name());
           });
@@ -183,6 +231,13 @@ public record Switchboard(
           RunbookError.ALREADY_DECIDED,
           Text.of("pause.needs-second-person", order.person().name()));
     }
+  }
+
+  private Text notPaused(SwitchRecord order) {
+    return unconfirmed()
+        .map(open -> Text.of("failover.confirm-instead", open.resume()))
+        .orElseGet(
+            () -> Text.of(order.name().isEmpty() ? "not-paused.all" : "failover.none-to-confirm"));
   }
 
   /** The board after an order that {@link #check} let pass. */
@@ -199,7 +254,7 @@ public record Switchboard(
     next.add(after);
     List<PauseEntry> resumed = next.stream().filter(line -> !line.open()).toList();
     resumed.stream().limit(Math.max(0, resumed.size() - RESUMED)).forEach(next::remove);
-    return new Switchboard(revision + 1, begun, next, freezes, lifts);
+    return new Switchboard(revision + 1, begun, next, freezes, lifts, failover);
   }
 
   /**
@@ -271,6 +326,7 @@ public record Switchboard(
         begun,
         lines,
         next,
-        lifted.subList(Math.max(0, lifted.size() - FREEZES), lifted.size()));
+        lifted.subList(Math.max(0, lifted.size() - FREEZES), lifted.size()),
+        failover);
   }
 }

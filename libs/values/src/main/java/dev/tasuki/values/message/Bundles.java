@@ -112,6 +112,7 @@ final class Bundles {
           "temporal",
           "effects",
           "executions",
+          "failover",
           "incidents",
           "steps",
           "workflows");

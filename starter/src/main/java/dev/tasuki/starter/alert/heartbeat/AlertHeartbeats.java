@@ -9,6 +9,7 @@ import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.notice.Notice;
 import dev.tasuki.starter.alert.source.Alert;
+import dev.tasuki.starter.pause.StarterSide;
 import dev.tasuki.starter.run.Memories;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
@@ -61,6 +62,7 @@ public final class AlertHeartbeats {
   private final TasukiConfiguration configuration;
   private final Function<SecretReference, DeadMansSwitch> switchOf;
   private final Memories memories;
+  private final StarterSide side;
   private final Locale language;
   private final Clock clock;
   private final ScheduledExecutorService looking =
@@ -73,7 +75,9 @@ public final class AlertHeartbeats {
       Secrets secrets,
       WorkflowServiceStubs stubs,
       Memories memories,
+      StarterSide side,
       Clock clock) {
+    this.side = side;
     this.memories = memories;
     this.language = configuration.language();
     this.clock = clock;
@@ -189,6 +193,9 @@ public final class AlertHeartbeats {
   }
 
   private void look() {
+    if (side.standsBy()) {
+      return;
+    }
     expected.forEach(
         (name, one) -> {
           try {

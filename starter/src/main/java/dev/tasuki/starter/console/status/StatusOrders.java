@@ -8,6 +8,7 @@ import dev.tasuki.protocol.api.TakeRequest;
 import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.protocol.oncall.OnCallView;
 import dev.tasuki.protocol.oncall.ShiftRequest;
+import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.Visit;
@@ -69,6 +70,8 @@ public final class StatusOrders {
             "scope",
             word ->
                 Stream.of(SwitchScope.values()).filter(it -> it.word().equals(word)).findFirst());
+    Optional<Long> failover =
+        form.find("name").filter(_ -> scope == SwitchScope.EVERYTHING).flatMap(Failover::versionIn);
     return visit.back(
         switching.turn(
             visit.person(),
@@ -76,9 +79,10 @@ public final class StatusOrders {
                 form.order(),
                 form.find("name").filter(_ -> scope == SwitchScope.RUN),
                 form.find("name").filter(_ -> scope == SwitchScope.TARGET),
-                scope == SwitchScope.EVERYTHING,
+                scope == SwitchScope.EVERYTHING && failover.isEmpty(),
                 form.get("reason"),
-                form.clickId())));
+                form.clickId(),
+                failover)));
   }
 
   private PageReply freeze(Visit visit, String action) {

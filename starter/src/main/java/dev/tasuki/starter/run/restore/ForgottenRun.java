@@ -2,8 +2,8 @@ package dev.tasuki.starter.run.restore;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import dev.tasuki.catalogue.answer.Masks;
+import dev.tasuki.journal.chain.JournalPair;
 import dev.tasuki.journal.chain.JournalRow;
-import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.Verdict;
@@ -38,12 +38,12 @@ record ForgottenRun(
     denials = List.copyOf(denials);
   }
 
-  static ForgottenRun gone(JournalledRun run, JournalStore store) throws IOException {
-    return new ForgottenRun(run, true, changes(run, store, Set.of()), List.of());
+  static ForgottenRun gone(JournalledRun run, JournalPair journals) throws IOException {
+    return new ForgottenRun(run, true, changes(run, journals, Set.of()), List.of());
   }
 
   /** Absent if the open run knows all that the journal has. */
-  static Optional<ForgottenRun> setBack(JournalledRun run, RunView view, JournalStore store)
+  static Optional<ForgottenRun> setBack(JournalledRun run, RunView view, JournalPair journals)
       throws IOException {
     Set<String> known = view.changes().stream().map(RunChange::path).collect(Collectors.toSet());
     List<Text> facts = new ArrayList<>();
@@ -52,7 +52,8 @@ record ForgottenRun(
       Signed<DecisionRecord> signed =
           Json.mapper()
               .convertValue(
-                  row.details(store).get("signed"), new TypeReference<Signed<DecisionRecord>>() {});
+                  journals.details(row).get("signed"),
+                  new TypeReference<Signed<DecisionRecord>>() {});
       DecisionRecord decision = signed.body();
       if (decision.verdict() == Verdict.DENY && !hasSeen(view, decision)) {
         denials.add(signed);
@@ -61,7 +62,7 @@ record ForgottenRun(
     }
     // A folded view lacks most changes. Workers still refuse to repeat one that the journal has.
     if (view.leftOut().isEmpty()) {
-      facts.addAll(changes(run, store, known));
+      facts.addAll(changes(run, journals, known));
     }
     run.end()
         .ifPresent(
@@ -92,13 +93,13 @@ record ForgottenRun(
         Bounded.line(denial.reason(), 200));
   }
 
-  private static List<Text> changes(JournalledRun run, JournalStore store, Set<String> known)
+  private static List<Text> changes(JournalledRun run, JournalPair journals, Set<String> known)
       throws IOException {
     List<Text> facts = new ArrayList<>();
-    for (JournalledRun.Change change : run.changes(store)) {
+    for (JournalledRun.Change change : run.changes(journals)) {
       JournalRow intent = change.intent();
       if (!known.contains(intent.step())) {
-        Map<String, Object> details = intent.details(store);
+        Map<String, Object> details = journals.details(intent);
         String what =
             details.get("action")
                 + " "

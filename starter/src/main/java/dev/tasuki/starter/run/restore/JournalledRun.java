@@ -1,7 +1,7 @@
 package dev.tasuki.starter.run.restore;
 
+import dev.tasuki.journal.chain.JournalPair;
 import dev.tasuki.journal.chain.JournalRow;
-import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.protocol.journal.RunEntries;
 import java.io.IOException;
 import java.time.Instant;
@@ -30,11 +30,14 @@ record JournalledRun(String id, List<JournalRow> rows) {
   }
 
   /**
-   * The runs that have no end in the journal, or are still open in Temporal. An id that was used
-   * again means its last run. The rows of other runs are dropped as soon as their end is read,
-   * because those of a busy month would fill the heap.
+   * The runs that have no end in the journal, or are wanted all the same. An id that was used again
+   * means its last run. The rows of other runs are dropped as soon as their end is read, because
+   * those of a busy month would fill the heap.
+   *
+   * @param twoSides whether both sides of a failover may have written the start of one run
    */
-  static List<JournalledRun> unfinished(Stream<JournalRow> rows, Predicate<String> openInTemporal) {
+  static List<JournalledRun> unfinished(
+      Stream<JournalRow> rows, Predicate<String> wanted, boolean twoSides) {
     Map<String, List<JournalRow>> byRun = new LinkedHashMap<>();
     Set<String> finished = new HashSet<>();
     rows.filter(row -> !row.run().isEmpty())
@@ -44,9 +47,14 @@ record JournalledRun(String id, List<JournalRow> rows) {
                   Stream.of(row.run().split(":", -1)).limit(3).collect(Collectors.joining(":"));
               boolean own = row.run().equals(root);
               if (own && row.kind().equals(RunEntries.START)) {
-                byRun.remove(root);
+                byRun.computeIfPresent(
+                    root,
+                    (_, earlier) ->
+                        twoSides && new JournalledRun(root, earlier).end().isEmpty()
+                            ? earlier
+                            : null);
                 finished.remove(root);
-              } else if (own && row.kind().equals(RunEntries.END) && !openInTemporal.test(root)) {
+              } else if (own && row.kind().equals(RunEntries.END) && !wanted.test(root)) {
                 byRun.remove(root);
                 finished.add(root);
               }
@@ -103,7 +111,7 @@ record JournalledRun(String id, List<JournalRow> rows) {
   record Change(JournalRow intent, boolean certain) {}
 
   /** In the order in which they began; an undo is a step too. */
-  List<Change> changes(JournalStore store) throws IOException {
+  List<Change> changes(JournalPair journals) throws IOException {
     Map<String, Change> changes = new LinkedHashMap<>();
     Map<String, JournalRow> unanswered = new LinkedHashMap<>();
     for (JournalRow row : rows) {
@@ -115,7 +123,7 @@ record JournalledRun(String id, List<JournalRow> rows) {
         }
       } else if (row.kind().equals("outcome") && unanswered.containsKey(step)) {
         JournalRow intent = unanswered.remove(step);
-        Object result = row.details(store).get("result");
+        Object result = journals.details(row).get("result");
         if ("changed".equals(result)) {
           changes.put(step, new Change(intent, true));
         } else if ("unknown".equals(result) || "failed".equals(result)) {

@@ -1,14 +1,15 @@
 package dev.tasuki.starter.run.restore;
 
-import dev.tasuki.configuration.JournalSettings;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.incidents.model.RestrictedIds;
+import dev.tasuki.journal.chain.JournalPair;
 import dev.tasuki.journal.chain.JournalRow;
 import dev.tasuki.journal.chain.JournalSearch;
 import dev.tasuki.journal.chain.JournalStore;
+import dev.tasuki.journal.store.JournalledSwitches;
 import dev.tasuki.journal.store.Journals;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -17,6 +18,8 @@ import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.protocol.notice.Notice;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.pause.Failover;
+import dev.tasuki.runs.pause.SwitchboardCopies;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.starter.run.Memories;
@@ -42,14 +45,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares Temporal with the journal at startup and hourly. It records and reports runs that
- * Temporal has lost or rolled back, and redelivers lost denials.
+ * Compares Temporal with the journal at startup and hourly, and after a failover whenever the other
+ * side's journal has grown. It records and reports runs that Temporal has lost or rolled back, and
+ * redelivers lost denials.
  */
 @Context
 public final class RestoreWatch {
@@ -84,6 +90,13 @@ public final class RestoreWatch {
   private final Map<String, Instant> recorded = new ConcurrentHashMap<>();
 
   private boolean failing;
+  private boolean otherIsAway;
+
+  private volatile Optional<Failover> failover = Optional.empty();
+  private final AtomicBoolean followsFailover = new AtomicBoolean();
+
+  /** The failover and the end of the other journal that were last compared. */
+  private List<Long> compared = List.of();
 
   RestoreWatch(
       TasukiConfiguration configuration,
@@ -109,7 +122,42 @@ public final class RestoreWatch {
 
   @PostConstruct
   void begin() {
-    configuration.journal().ifPresent(settings -> looking.execute(() -> round(settings)));
+    configuration.journal().ifPresent(_ -> looking.execute(this::round));
+  }
+
+  /**
+   * Compares again unless nothing is new. It does not wait; call it again every few seconds.
+   *
+   * @param adopt takes over the pauses and freezes of the other side's journal
+   */
+  public void failedOver(Failover latest, Consumer<SwitchboardCopies> adopt) {
+    failover = Optional.of(latest);
+    if (configuration.journal().isPresent() && !followsFailover.getAndSet(true)) {
+      looking.execute(
+          () -> {
+            try {
+              follow(latest, adopt);
+            } finally {
+              followsFailover.set(false);
+            }
+          });
+    }
+  }
+
+  private void follow(Failover latest, Consumer<SwitchboardCopies> adopt) {
+    var _ =
+        withJournals(
+            journals -> {
+              long end = journals.other().isEmpty() ? 0 : journals.other().get().lastSegment();
+              List<Long> now = List.of(latest.version(), end);
+              if (!now.equals(compared)) {
+                if (end > 0 && latest.isRecent(clock.instant())) {
+                  adopt.accept(JournalledSwitches.ofOtherSide(configuration, secrets, clock));
+                }
+                compared = look(journals) ? now : compared;
+              }
+              return true;
+            });
   }
 
   /** What the journal has of a run and Temporal lacks; absent if they agree. */
@@ -157,26 +205,55 @@ public final class RestoreWatch {
             Text.of("restore.health.fix").english()));
   }
 
-  private void round(JournalSettings settings) {
-    boolean settled = false;
-    try (JournalStore store = Journals.store(settings.location(), secrets)) {
-      settled = look(store);
+  private void round() {
+    boolean settled = withJournals(this::look);
+    if (!looking.isShutdown()) {
+      var _ =
+          looking.schedule(
+              this::round, (settled ? SELDOM : SOON).toMillis(), TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private interface Work {
+    boolean with(JournalPair journals) throws IOException;
+  }
+
+  /** False if the work has failed, or says so. */
+  private boolean withJournals(Work work) {
+    Optional<JournalStore> other =
+        failover.flatMap(_ -> Journals.otherStore(configuration, secrets));
+    try (JournalStore own =
+        Journals.store(configuration.journal().orElseThrow().location(), secrets)) {
+      boolean done = work.with(new JournalPair(own, other.filter(this::answers)));
       failing = false;
+      return done;
     } catch (IOException | RuntimeException e) {
       if (!failing && !looking.isShutdown()) {
         LOG.warn("Temporal cannot be compared with the journal yet: {}", e.getMessage());
       }
       failing = true;
-    }
-    if (!looking.isShutdown()) {
-      var _ =
-          looking.schedule(
-              () -> round(settings), (settled ? SELDOM : SOON).toMillis(), TimeUnit.MILLISECONDS);
+      return false;
+    } finally {
+      other.ifPresent(JournalStore::close);
     }
   }
 
-  private boolean look(JournalStore store) throws IOException {
-    JournalComparison.Found found = comparison.in(store);
+  /** The other side's journal may have gone with its region. */
+  private boolean answers(JournalStore other) {
+    try {
+      var _ = other.lastSegment();
+      otherIsAway = false;
+    } catch (IOException e) {
+      if (!otherIsAway) {
+        LOG.warn("The other side's journal cannot be read yet: {}", e.toString());
+      }
+      otherIsAway = true;
+    }
+    return !otherIsAway;
+  }
+
+  private boolean look(JournalPair journals) throws IOException {
+    JournalComparison.Found found = comparison.in(journals, failover.map(Failover::at));
     if (!found.runs().isEmpty()) {
       Instant earliest =
           found.runs().stream()
@@ -184,7 +261,8 @@ public final class RestoreWatch {
               .min(Comparator.naturalOrder())
               .orElseThrow();
       try (Stream<JournalRow> rows =
-          new JournalSearch(earliest, Instant.MAX, List.of(KIND), "", "", "", "").in(store)) {
+          new JournalSearch(earliest, Instant.MAX, List.of(KIND), "", "", "", "")
+              .in(journals.own())) {
         rows.forEach(row -> recorded.putIfAbsent(row.run(), row.at()));
       }
     }

@@ -1,5 +1,6 @@
 package dev.tasuki.starter.slack.dialog;
 
+import com.google.common.primitives.Longs;
 import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runs.view.NowText;
@@ -10,13 +11,14 @@ import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.run.RunButtons;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Pauses and resumes a run, a target or everything. Its forms carry the command as it is typed. */
 record PauseDialog(RunService service) {
   private static final String PAUSE = UserCommand.PAUSE.words();
 
   SlackReply typed(PersonRequest visit, TypedCommand typed) {
-    typed.allow("reason", "target", "all");
+    typed.allow("reason", "target", "all", "failover");
     SwitchRequest request = request(visit, typed, typed.reason(1));
     return typed.verb().equals(PAUSE) && request.reason().isEmpty()
         ? pauseForm(visit, typed.text())
@@ -77,11 +79,16 @@ record PauseDialog(RunService service) {
                             target ->
                                 visit.text("dialog.scope.target", SlackText.code(target, 300))))
             .orElse(visit.text("dialog.scope.all"));
+    if (request.failover().isPresent()) {
+      return Block.Section.of(visit.text("dialog.resume.failover"));
+    }
     return Block.Section.of(visit.text("dialog." + request.action() + ".about", what));
   }
 
   private static boolean wide(TypedCommand typed) {
-    return typed.flag("all") || typed.option("target").isPresent();
+    return typed.flag("all")
+        || typed.option("target").isPresent()
+        || typed.option("failover").isPresent();
   }
 
   private static SwitchRequest request(PersonRequest visit, TypedCommand typed, String reason) {
@@ -95,6 +102,12 @@ record PauseDialog(RunService service) {
         typed.option("target").map(name -> name.toLowerCase(Locale.ROOT)),
         typed.flag("all"),
         reason,
-        visit.request().clickId());
+        visit.request().clickId(),
+        typed
+            .option("failover")
+            .map(
+                version ->
+                    Optional.ofNullable(Longs.tryParse(version))
+                        .orElseThrow(() -> Declined.usage("dialog.typed.pause", typed.verb()))));
   }
 }

@@ -3,6 +3,7 @@ package dev.tasuki.starter.run.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.journal.chain.ChainedJournal;
+import dev.tasuki.journal.chain.JournalPair;
 import dev.tasuki.journal.chain.JournalRow;
 import dev.tasuki.journal.chain.JournalSearch;
 import dev.tasuki.journal.chain.JournalStore;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -31,7 +33,7 @@ final class JournalledRunTest {
   }
 
   private static List<String> kept(Stream<JournalRow> rows, String... openInTemporal) {
-    return JournalledRun.unfinished(rows, Set.of(openInTemporal)::contains).stream()
+    return JournalledRun.unfinished(rows, Set.of(openInTemporal)::contains, false).stream()
         .flatMap(run -> run.rows().stream())
         .map(JournalRow::kind)
         .toList();
@@ -86,7 +88,7 @@ final class JournalledRunTest {
     }
     JournalledRun run = new JournalledRun(RUN, JournalSearch.ofRun(RUN).in(store).toList());
 
-    assertThat(run.changes(store))
+    assertThat(run.changes(new JournalPair(store, Optional.empty())))
         .map(change -> change.intent().step() + " " + change.certain())
         .containsExactly("changed true", "failed false", "unknown false");
   }

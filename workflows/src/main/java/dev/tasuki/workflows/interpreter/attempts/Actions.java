@@ -158,6 +158,11 @@ final class Actions {
       step.look(run.calls.look(Purpose.LOOK, node.path, node, step.inputs.values()));
       return;
     }
+    if (changes && run.memory.mayHaveLostAbort) {
+      Text why = Text.of("failover.may-be-aborted", run.templates.label(node));
+      run.ends.hold(node, Hold.Kind.RESET, RunbookError.RUN_RESET, why, false);
+      return;
+    }
     Duration left;
     Optional<Duration> whole = Optional.empty();
     try {

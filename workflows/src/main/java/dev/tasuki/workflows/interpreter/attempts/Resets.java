@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.ChangeList;
 import dev.tasuki.workflows.interpreter.context.Node;
@@ -15,9 +16,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Handles a Temporal reset or database restore. The history no longer shows what the run did after
- * that point, so each change counts as interrupted until a probe or a responder determines its
- * outcome. Earlier approvals become invalid.
+ * Handles a Temporal reset, a database restore or a failover. The history no longer shows what the
+ * run did after that point, so each change counts as interrupted until a probe or a responder
+ * determines its outcome. Earlier approvals become invalid.
  */
 final class Resets {
   private final Run run;
@@ -41,7 +42,9 @@ final class Resets {
     if (news) {
       run.memory.lossFound = attempt;
       run.memory.lossNoticed = Math.max(run.memory.lastSent, run.now.toEpochMilli());
-      run.note(Text.of("reset.note", reset));
+      boolean failover = Failover.versionIn(reset).isPresent();
+      run.memory.mayHaveLostAbort |= failover;
+      run.note(failover ? Text.of("failover.note") : Text.of("reset.note", reset));
       locks.lost();
       for (var gate : List.copyOf(run.memory.gates.entrySet())) {
         invalidateApprovals(run.tree.node(gate.getKey()), gate.getValue());
@@ -94,14 +97,17 @@ final class Resets {
         true);
   }
 
-  /** Acknowledges the reset for the whole run, and resumes every step that is held for it. */
+  /**
+   * Acknowledges the reset for the whole run, and resumes every step that is held for it. A step
+   * without an open reset was held only because an abort may have been lost.
+   */
   void acknowledged(Node node) {
-    String reset = run.step(node).resets.open().orElseThrow();
-    run.memory.acknowledged.add(reset);
+    Optional<String> reset = run.step(node).resets.open();
+    reset.ifPresent(run.memory.acknowledged::add);
     goOn(run.step(node));
     for (StepMemory step : List.copyOf(run.memory.steps.values())) {
       boolean waits = step.holds.current().map(h -> h.kind() == Hold.Kind.RESET).orElse(false);
-      if (waits && step.resets.open().equals(Optional.of(reset))) {
+      if (waits && step.resets.open().equals(reset)) {
         goOn(step);
       }
     }

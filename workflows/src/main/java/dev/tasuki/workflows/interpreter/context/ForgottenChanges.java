@@ -3,8 +3,10 @@ package dev.tasuki.workflows.interpreter.context;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.protocol.journal.IntentId;
 import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +37,13 @@ public record ForgottenChanges(Run run) {
                   IntentId.ofStep(path), (_, all) -> unexplained(path, step, all)));
     }
     return byStep.values().stream().anyMatch(all -> !all.isEmpty());
+  }
+
+  /** The journal of this side knows nothing of what the run did on the other. */
+  public boolean mayPrecede(Instant failover) {
+    return run.start.body().mode() == Mode.EXECUTE
+        && (run.lineage.since().isBefore(failover) || run.memory.hasFailedOver())
+        && run.runbook.actions().values().stream().anyMatch(facts -> facts.risk().changes());
   }
 
   /** A cleanup that a probe has found does not cover a change that the run has made since. */

@@ -202,6 +202,7 @@ final class GateDecisions {
       denied(node, decision.body());
       return;
     }
+    run.memory.mayHaveLostAbort = false;
     if (decision.body().breakGlass()) {
       reviews.broken(node, decision.body());
     }

@@ -29,6 +29,7 @@ import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.undo.Unwinder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,6 +41,9 @@ import java.util.function.Predicate;
 /** Validates and carries out responders' commands for held steps. */
 public final class HeldSteps {
   private static final int MOST_ORDERS = 20;
+
+  /** The allowed clock skew between the starter and Temporal. */
+  private static final Duration CLOCKS = Duration.ofSeconds(5);
 
   private final Run run;
   private final Gatekeeper gates;
@@ -119,6 +123,11 @@ public final class HeldSteps {
       throw new RunbookException(
           RunbookError.NOT_HELD,
           Text.of("order.held-again", command.step(), hold.get().revision(), command.revision()));
+    }
+    // Temporal delivers the old side's commands again when it returns. They answer other holds.
+    if (run.memory.hasFailedOver() && command.at().plus(CLOCKS).isBefore(hold.get().since())) {
+      throw new RunbookException(
+          RunbookError.NOT_HELD, Text.of("failover.order-too-old", command.step()));
     }
     if (command.wayOn() == WayOn.UNDO && run.memory.endsWithoutRollback()) {
       throw new RunbookException(RunbookError.NOT_HELD, Text.of("order.ends-without-rollback"));
@@ -258,6 +267,7 @@ public final class HeldSteps {
       return;
     }
     attempts.forgetFreeze(command.step());
+    run.memory.mayHaveLostAbort = false;
     Text answer =
         switch (command.wayOn()) {
           case RETRY -> retries.carryOut(run.tree.node(command.step()), order);

@@ -111,8 +111,13 @@ public final class Locks {
     lock.asked = run.now.isBefore(next) ? next : run.now;
     run.memory.lastAsked = lock.asked;
     run.memory.locks.put(key, lock);
+    request(key, lock);
+    run.timer(owner, Purpose.LOCK_LATE, key, LONGEST, "the lock " + key + " is waited for");
+  }
+
+  private void request(String key, LockMemory lock) {
     run.call(
-        owner,
+        lock.owner,
         ServiceCall.LOCK,
         key,
         new LockRequest(
@@ -124,7 +129,6 @@ public final class Locks {
             run.lineage.under(),
             run.start.body().occasion().flatMap(Occasion::restrictedTo).isPresent()),
         "asks for the lock " + key);
-    run.timer(owner, Purpose.LOCK_LATE, key, LONGEST, "the lock " + key + " is waited for");
   }
 
   /** How long a change of this run or its children may still take effect after the run is gone. */
@@ -211,6 +215,18 @@ public final class Locks {
         lock.lost = true;
         lock.holder = Optional.empty();
       }
+    }
+  }
+
+  /** Repeats the open requests. A lock that has one already keeps the run's place in its queue. */
+  public void askAgain() {
+    if (run.memory.follows(RuleChange.WAKING_REPEATS_LOCK_REQUESTS)) {
+      run.memory.locks.forEach(
+          (key, lock) -> {
+            if (!lock.held && !lock.lost) {
+              request(key, lock);
+            }
+          });
     }
   }
 

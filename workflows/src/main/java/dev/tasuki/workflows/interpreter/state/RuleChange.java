@@ -140,7 +140,9 @@ public enum RuleChange {
   /**
    * Before, a request was not escalated, and did not expire, until the run had continued as new.
    */
-  REQUESTS_EXPIRE_WHILE_DRAINING(10);
+  REQUESTS_EXPIRE_WHILE_DRAINING(10),
+  /** A run that is woken repeats its requests for locks, which a failover may have lost. */
+  WAKING_REPEATS_LOCK_REQUESTS(10);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;

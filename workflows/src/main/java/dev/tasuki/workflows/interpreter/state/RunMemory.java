@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.runs.finding.RunFinding;
+import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.UndoState;
@@ -75,6 +76,10 @@ public final class RunMemory {
 
   /** When the run last learned of a reset or a history loss, on the scale of {@link #lastSent}. */
   public long lossNoticed;
+
+  /** The run has learned of a failover, and nobody has approved or ordered anything since. */
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  public boolean mayHaveLostAbort;
 
   /** The next steps of the cleanups that wait for a lock. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -282,5 +287,10 @@ public final class RunMemory {
   /** A step can then still be held while the {@code finally} of another one runs. */
   public boolean endsWithoutRollback() {
     return ending.filter(it -> !it.undo()).isPresent();
+  }
+
+  /** Whether a worker has told the run of a failover. */
+  public boolean hasFailedOver() {
+    return resets.stream().anyMatch(it -> Failover.versionIn(it).isPresent());
   }
 }

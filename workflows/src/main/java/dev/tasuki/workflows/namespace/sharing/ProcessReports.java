@@ -13,4 +13,12 @@ public interface ProcessReports {
 
   /** Does not wait. It has to be repeated: a report is soon forgotten. */
   void post(String report);
+
+  /** Reports that were read elsewhere. */
+  record Fixed(List<String> read) implements ProcessReports {
+    @Override
+    public void post(String report) {
+      throw new UnsupportedOperationException("These reports are only read.");
+    }
+  }
 }

@@ -131,6 +131,35 @@ public final class SharingCheckup implements Checkup {
         language);
   }
 
+  /** Compares the keys and rules of a standby with the reports of the active side's processes. */
+  public static List<Diagnosis> ofStandby(
+      TasukiConfiguration configuration, Secrets secrets, List<String> posted, Locale language) {
+    SharingCheckup own =
+        new SharingCheckup(
+            Optional.empty(),
+            configuration,
+            () -> historyKeys(configuration, secrets),
+            new Sharing.Equal(Sharing.NONE),
+            Optional.empty(),
+            new ProcessReports.Fixed(posted),
+            InstantSource.system(),
+            language);
+    own.settings
+        .keySet()
+        .removeIf(it -> it.kind == SharedSetting.Kind.STORE || it == SharedSetting.FILE);
+    return own.look();
+  }
+
+  /** The reports of the processes that are running at this Temporal cluster. */
+  public static List<String> reportsIn(WorkflowServiceStubs temporal, String namespace) {
+    return new PolledReports(temporal, namespace, InstantSource.system()).read();
+  }
+
+  /** Whether a report comes from a process of this role. */
+  public static boolean isOf(String role, String report) {
+    return ProcessReport.read(report).filter(it -> it.process().startsWith(role + "@")).isPresent();
+  }
+
   private static Optional<HistoryKeys> historyKeys(
       TasukiConfiguration configuration, Secrets secrets) {
     return configuration.keys().history().map(keys -> keys.resolve(secrets));
@@ -198,7 +227,7 @@ public final class SharingCheckup implements Checkup {
               PART, Text.of("checkup.shared.good", names(others.keySet())).in(language)));
     }
     found.addAll(compared);
-    if (process.isEmpty()) {
+    if (process.isEmpty() && settings.containsKey(SharedSetting.FILE)) {
       found.addAll(files.of(others.values(), this::names, language));
     }
     return found;

@@ -2,6 +2,7 @@ package dev.tasuki.workflows.pause.recovery;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.pause.OrderReplay;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signed.Answer;
@@ -19,6 +20,7 @@ import io.temporal.api.enums.v1.WorkflowExecutionStatus;
 import io.temporal.api.enums.v1.WorkflowIdReusePolicy;
 import io.temporal.api.workflow.v1.WorkflowExecutionInfo;
 import io.temporal.api.workflowservice.v1.DescribeWorkflowExecutionRequest;
+import io.temporal.api.workflowservice.v1.GetWorkflowExecutionHistoryRequest;
 import io.temporal.client.UpdateOptions;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowExecutionAlreadyStarted;
@@ -143,6 +145,30 @@ final class SwitchesClient {
 
   void restored(SwitchesWorkflow.Restore restore) {
     update(SwitchesWorkflow.RESTORED, UUID.randomUUID().toString(), restore);
+  }
+
+  void failedOver(Failover failover) {
+    update(SwitchesWorkflow.FAILED_OVER, UUID.randomUUID().toString(), failover);
+  }
+
+  /** The failover version under which this execution began. */
+  long startVersion(Execution execution) {
+    return client
+        .getWorkflowServiceStubs()
+        .blockingStub()
+        .withDeadlineAfter(DESCRIBE_SECONDS, TimeUnit.SECONDS)
+        .getWorkflowExecutionHistory(
+            GetWorkflowExecutionHistoryRequest.newBuilder()
+                .setNamespace(client.getOptions().getNamespace())
+                .setExecution(
+                    WorkflowExecution.newBuilder()
+                        .setWorkflowId(SwitchesWorkflow.ID)
+                        .setRunId(execution.runId()))
+                .setMaximumPageSize(1)
+                .build())
+        .getHistory()
+        .getEvents(0)
+        .getVersion();
   }
 
   private void update(String name, String id, Object argument) {

@@ -1,5 +1,7 @@
 package dev.tasuki.workflows.pause.recovery;
 
+import dev.tasuki.protocol.failover.Replication;
+import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.pause.OrderReplay;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.pause.SwitchboardCopies;
@@ -18,7 +20,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads the board for a worker, and keeps a copy of each revision outside Temporal. The first time,
  * and whenever the board has gone back, it sends the workflow the orders that it lacks. So a
- * database that was restored from a backup loses no pause and no freeze.
+ * database that was restored from a backup loses no pause and no freeze. It also reports a failover
+ * to the workflow.
  */
 public final class SwitchesFollower {
   private static final Logger LOG = LoggerFactory.getLogger(SwitchesFollower.class);
@@ -48,6 +51,9 @@ public final class SwitchesFollower {
   /** When the journal is next compared with the board; empty once it has been. */
   private Optional<Instant> compareAt = Optional.of(Instant.MIN);
 
+  /** The failover version that was last found not to concern the board. */
+  private long harmlessVersion;
+
   SwitchesFollower(
       SwitchesRecovery recovery,
       SwitchesClient temporal,
@@ -64,8 +70,23 @@ public final class SwitchesFollower {
   }
 
   /** The board as it is now, or a little later. Throws what Temporal's client throws. */
-  public synchronized Switchboard read() {
-    Switchboard board = temporal.board(recovery.open());
+  public synchronized Switchboard read(Replication replication, Failover.Fencing fencing) {
+    SwitchesClient.Execution execution = recovery.open();
+    Switchboard board = temporal.board(execution);
+    Failover failover =
+        new Failover(
+            replication.version(),
+            replication.active(),
+            replication.changedAt().orElseGet(clock::instant),
+            fencing);
+    if (replication.global() && board.isNews(failover) && concerns(board, execution, replication)) {
+      if (board.failover().filter(known -> known.version() == failover.version()).isEmpty()) {
+        LOG.warn("Temporal has failed over to {}; everything is paused", replication.active());
+        compareAt = Optional.of(Instant.MIN);
+      }
+      temporal.failedOver(failover);
+      board = temporal.board();
+    }
     if (wentBack(board) || compareAt.filter(clock.instant()::isAfter).isPresent()) {
       board = catchUp();
     }
@@ -79,6 +100,28 @@ public final class SwitchesFollower {
       last = Optional.of(board);
     }
     return board;
+  }
+
+  /**
+   * Whether the namespace's version comes from a failover that may have set this board back.
+   * Without a standby, a failover long before an upgrade to this release must not pause anything.
+   */
+  private boolean concerns(
+      Switchboard board, SwitchesClient.Execution execution, Replication replication) {
+    if (board.failover().isPresent() || (recovery.hasStandby() && replication.hasFailedOver())) {
+      return true;
+    }
+    if (replication.version() == harmlessVersion) {
+      return false;
+    }
+    boolean old =
+        replication.changedAt().filter(at -> at.plus(RECENT).isBefore(clock.instant())).isPresent();
+    if ((recovery.hasStandby() || !old)
+        && replication.hasFailedOverSince(temporal.startVersion(execution))) {
+      return true;
+    }
+    harmlessVersion = replication.version();
+    return false;
   }
 
   private boolean wentBack(Switchboard board) {
@@ -110,10 +153,12 @@ public final class SwitchesFollower {
       last.ifPresent(mine -> lacking(temporal.board(), mine).forEach(temporal::resend));
     }
     Switchboard caughtUp = temporal.board();
+    // The member who confirms a failover answers for what may be missing.
     boolean unknown =
-        (older && !kept.complete())
-            || Stream.concat(kept.copy().board().stream(), last.stream())
-                .anyMatch(known -> lacksStops(caughtUp, known));
+        caughtUp.unconfirmed().isEmpty()
+            && ((older && !kept.complete())
+                || Stream.concat(kept.copy().board().stream(), last.stream())
+                    .anyMatch(known -> lacksStops(caughtUp, known)));
     if (older || unknown) {
       LOG.warn("the record of pauses and freezes in Temporal was older than what was in force");
       temporal.restored(new Restore(kept.revision().orElse(0), unknown));

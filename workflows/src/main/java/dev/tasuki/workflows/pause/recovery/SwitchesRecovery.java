@@ -3,6 +3,7 @@ package dev.tasuki.workflows.pause.recovery;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.pause.OrderReplay;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.pause.SwitchboardCopies;
 import dev.tasuki.runs.payload.SharedStore;
@@ -29,6 +30,7 @@ public final class SwitchesRecovery {
   private final SwitchboardCopies copies;
   private final RevisionMarks marks;
   private final Optional<Instant> restoredAt;
+  private final boolean hasStandby;
   private final InstantSource clock;
 
   public SwitchesRecovery(
@@ -41,6 +43,7 @@ public final class SwitchesRecovery {
     this.copies = copies;
     this.marks = new RevisionMarks(store, configuration.temporal().namespace());
     this.restoredAt = configuration.worker().restoredAt();
+    this.hasStandby = configuration.failover().isPresent();
     this.clock = clock;
   }
 
@@ -78,6 +81,21 @@ public final class SwitchesRecovery {
   /** When the execution that runs now began; empty if none runs. */
   public Optional<Instant> started() {
     return temporal.find().filter(Execution::open).map(Execution::started);
+  }
+
+  /** Sends the workflow the pauses and freezes that the other side's journal has and it lacks. */
+  public void adopt(SwitchboardCopies other) {
+    Instant now = clock.instant();
+    Switchboard theirs =
+        new KeptBoard(other.read(), Optional.empty(), Optional.empty(), Optional.empty())
+            .rebuilt(now);
+    OrderReplay.catchUp(temporal.board(), theirs, now).counted().stream()
+        .filter(OrderReplay::stops)
+        .forEach(temporal::resend);
+  }
+
+  boolean hasStandby() {
+    return hasStandby;
   }
 
   Execution open() {

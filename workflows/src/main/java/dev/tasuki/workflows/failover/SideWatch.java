@@ -1,0 +1,266 @@
+package dev.tasuki.workflows.failover;
+
+import dev.tasuki.configuration.FailoverSettings;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.failover.FailoverEntries;
+import dev.tasuki.protocol.failover.Replication;
+import dev.tasuki.protocol.failover.Witness;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.runs.pause.Failover;
+import dev.tasuki.runs.payload.SharedStore;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.namespace.Namespace;
+import io.grpc.StatusRuntimeException;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Knows whether this process's side is the active one. With a witness, a worker may send a change
+ * only within {@link #LEASE} of having found no higher failover version there. The side that takes
+ * over adds its version, and waits for {@link #FENCING}. Each side measures with its own monotonic
+ * clock. Thread-safe; its methods throw {@code SWITCHES_UNKNOWN} if they get no answer.
+ */
+public final class SideWatch {
+  private static final Logger LOG = LoggerFactory.getLogger(SideWatch.class);
+
+  public static final Duration LEASE = Duration.ofSeconds(10);
+
+  /** The lease, the fence's 2 s, and time for a request that was sent then to arrive. */
+  public static final Duration FENCING = Duration.ofSeconds(30);
+
+  /** A namespace that is not global cannot fail over, and is rarely promoted. */
+  private static final Duration WHILE_LOCAL = Duration.ofSeconds(30);
+
+  private final Optional<String> cluster;
+  private final Optional<Witness> witness;
+  private final Journal journal;
+  private final InstantSource clock;
+  private final LongSupplier nanos;
+  private final RecentReading<Replication> namespace;
+  private final RecentReading<Long> witnessed;
+  private Optional<Announced> announced = Optional.empty();
+  private volatile Optional<Text> standingBy;
+  private volatile boolean sawFailover;
+  private volatile boolean unsure;
+  private long journalled;
+
+  /** Since when this worker knows that the witness has this version. */
+  private record Announced(long version, long since) {}
+
+  /**
+   * Watches a namespace.
+   *
+   * @param cluster this side's Temporal cluster; absent if there is no standby
+   */
+  public SideWatch(
+      Supplier<Replication> temporal,
+      Optional<String> cluster,
+      Optional<Witness> witness,
+      Journal journal,
+      InstantSource clock,
+      LongSupplier nanos) {
+    this.cluster = cluster;
+    this.witness = witness;
+    this.standingBy = cluster.map(_ -> Text.of("failover.not-known-yet"));
+    this.journal = journal;
+    this.clock = clock;
+    this.nanos = nanos;
+    this.namespace = new RecentReading<>(() -> read(temporal), nanos);
+    this.witnessed = new RecentReading<>(this::readWitness, nanos);
+  }
+
+  /** Of the side that tasuki.yml describes. */
+  public static SideWatch of(
+      TasukiConfiguration configuration,
+      WorkflowServiceStubs temporal,
+      Optional<SharedStore> witness,
+      Journal journal) {
+    return new SideWatch(
+        new Namespace(temporal, configuration.temporal())::replication,
+        configuration.failover().map(FailoverSettings::cluster),
+        witness.map(it -> new Witness(it, configuration.temporal().namespace())),
+        journal,
+        InstantSource.system(),
+        System::nanoTime);
+  }
+
+  public boolean hasStandby() {
+    return cluster.isPresent();
+  }
+
+  /** A global namespace is read anew, since a task may come a moment after a failover. */
+  public Replication replication() {
+    boolean local = namespace.last().filter(it -> !it.global()).isPresent();
+    return namespace.since(nanos.getAsLong() - (local ? WHILE_LOCAL.toNanos() : 0));
+  }
+
+  /** What was read last. It never blocks. */
+  public Replication lastReplication() {
+    return namespace.last().orElse(Replication.NONE);
+  }
+
+  /** Why this side takes no work, as of the last {@link #standsBy}; empty on the active side. */
+  public Optional<Text> standingBy() {
+    return standingBy;
+  }
+
+  /**
+   * Finds out whether this side stands by. Without an answer, it stays as it was: a witness that is
+   * away stops only changes.
+   */
+  public boolean standsBy() {
+    if (hasStandby()) {
+      try {
+        look();
+        unsure = false;
+      } catch (RunbookException e) {
+        if (!unsure) {
+          LOG.warn("{}: {}", e.error().id(), e.getMessage());
+        }
+        unsure = true;
+      }
+    }
+    return standingBy.isPresent();
+  }
+
+  void look() {
+    Replication now = replication();
+    standingBy = whyPassive(now).or(() -> whyReplaced(now, witnessed.last().orElse(0L)));
+    if (standingBy.isEmpty()) {
+      standingBy = whyReplaced(now, highestSince(nanos.getAsLong() - LEASE.toNanos() / 2, now));
+    }
+    if (standingBy.isPresent() && now.clusters().contains(cluster.orElseThrow())) {
+      noteStandingBy(Math.max(now.version(), witnessed.last().orElse(0L)));
+    }
+  }
+
+  /** Returns normally only if this side may send a change now. */
+  public void checkActive() {
+    if (cluster.isEmpty()) {
+      return;
+    }
+    Replication now = replication();
+    Optional<Text> refusal =
+        whyPassive(now)
+            .or(() -> whyReplaced(now, highestSince(nanos.getAsLong() - LEASE.toNanos(), now)));
+    if (refusal.isPresent()) {
+      throw new RunbookException(RunbookError.SWITCHES_UNKNOWN, refusal.get());
+    }
+    if (witness.isPresent()
+        && witnessed.knownSince(nanos.getAsLong() - LEASE.toNanos()).isEmpty()) {
+      throw new RunbookException(
+          RunbookError.SWITCHES_UNKNOWN, Text.of("failover.witness-slow", witness.get().place()));
+    }
+  }
+
+  /** Whether the side that was active before this version must have stopped by now. */
+  public synchronized Failover.Fencing fencing(long version) {
+    if (witness.isEmpty()) {
+      return Failover.Fencing.BY_HAND;
+    }
+    boolean waited =
+        announced
+            .filter(it -> it.version == version)
+            .filter(it -> nanos.getAsLong() - it.since >= FENCING.toNanos())
+            .isPresent();
+    return waited ? Failover.Fencing.DONE : Failover.Fencing.WAITING;
+  }
+
+  private Optional<Text> whyPassive(Replication now) {
+    return cluster
+        .filter(own -> !own.equals(now.active()))
+        .map(own -> Text.of("failover.passive", own, now.active()));
+  }
+
+  private static Optional<Text> whyReplaced(Replication now, long highest) {
+    return highest > now.version()
+        ? Optional.of(
+            Text.of("failover.replaced", Long.toString(highest), Long.toString(now.version())))
+        : Optional.empty();
+  }
+
+  /** Also tells the witness that this side is active, if it does not know that yet. */
+  private long highestSince(long time, Replication now) {
+    if (witness.isEmpty()) {
+      return 0;
+    }
+    long highest = witnessed.since(time);
+    if (highest < now.version()) {
+      try {
+        witness.get().add(now.version());
+      } catch (IOException e) {
+        throw witnessAway(e);
+      }
+      highest = witnessed.since(nanos.getAsLong());
+    }
+    if (highest == now.version()) {
+      noteAnnounced(highest);
+    }
+    return highest;
+  }
+
+  private synchronized void noteAnnounced(long version) {
+    if (announced.filter(it -> it.version == version).isEmpty()) {
+      announced = Optional.of(new Announced(version, nanos.getAsLong()));
+    }
+  }
+
+  private synchronized void noteStandingBy(long version) {
+    if (version > journalled) {
+      journalled = version;
+      var _ =
+          journal.report(FailoverEntries.standsBy(version, cluster.orElseThrow(), clock.instant()));
+    }
+  }
+
+  /** When the namespace last failed over, as far as is known without asking. */
+  public Optional<Instant> lastFailover() {
+    Replication last = lastReplication();
+    return last.changedAt().filter(_ -> last.hasFailedOver() || sawFailover);
+  }
+
+  /** Writes to the journal that this side has taken over. */
+  public synchronized void tookOver(Failover failover) {
+    sawFailover = true;
+    if (failover.version() > journalled) {
+      journalled = failover.version();
+      var _ =
+          journal.report(
+              FailoverEntries.tookOver(failover.version(), failover.cluster(), failover.at()));
+    }
+  }
+
+  private long readWitness() {
+    try {
+      return witness.orElseThrow().highest();
+    } catch (IOException e) {
+      throw witnessAway(e);
+    }
+  }
+
+  private RunbookException witnessAway(IOException cause) {
+    return new RunbookException(
+        RunbookError.SWITCHES_UNKNOWN,
+        Text.of("failover.witness-away", witness.orElseThrow().place(), cause),
+        cause);
+  }
+
+  private static Replication read(Supplier<Replication> temporal) {
+    try {
+      return temporal.get();
+    } catch (StatusRuntimeException e) {
+      throw new RunbookException(
+          RunbookError.SWITCHES_UNKNOWN, Text.of("failover.unknown", e.getStatus().getCode()), e);
+    }
+  }
+}
