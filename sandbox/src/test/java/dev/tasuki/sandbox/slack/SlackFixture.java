@@ -104,6 +104,7 @@ public final class SlackFixture implements AutoCloseable {
                 Secrets.of(Map.of("BOT", TOKEN, "SIGNING", SECRET, "APP", slack.appToken())),
                 user -> Optional.ofNullable(PEOPLE.get(user)),
                 (user, _) -> audited.add(user),
+                () -> false,
                 clock),
             service,
             incidents,

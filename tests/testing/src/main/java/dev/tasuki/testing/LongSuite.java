@@ -30,6 +30,7 @@ public final class LongSuite {
   public static final String LOAD = "load";
   public static final String ARCHIVES = "archives";
   public static final String TEMPORAL = "temporal";
+  public static final String FAILOVER = "failover";
   public static final String RANDOM = "random";
   public static final String SIMULATOR = "simulator";
 

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.LiveSettings;
+import dev.tasuki.configuration.Loaded;
 import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.protocol.policy.WorkloadFixes;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -202,6 +206,28 @@ class ChartIT {
     assertThat(said.lines()).allMatch(line -> line.endsWith(" serverside-applied"));
     shop.awaitRunning(pods);
     assertThat(ConfigurationReader.read(chart.configuration(), new TreeMap<>()).text()).isEmpty();
+  }
+
+  @Test
+  void theStandbysExampleRendersValidSettings() throws IOException {
+    String rendered =
+        new HelmChart(folder)
+            .template(
+                "tasuki", List.of(HelmChart.example("production"), HelmChart.example("standby")))
+            .ofSuccess();
+    String settings =
+        new KubernetesSerialization()
+            .<List<HasMetadata>>unmarshal(rendered).stream()
+                .filter(
+                    it -> it instanceof ConfigMap && it.getMetadata().getName().equals("tasuki"))
+                .map(it -> ((ConfigMap) it).getData().get("tasuki.yml"))
+                .findFirst()
+                .orElseThrow();
+
+    Loaded loaded =
+        ConfigurationReader.read(folder.resolve("tasuki.yml"), settings, new TreeMap<>(), _ -> {});
+    assertThat(loaded.text()).isEmpty();
+    assertThat(loaded.configuration().orElseThrow().failover()).isPresent();
   }
 
   @ParameterizedTest

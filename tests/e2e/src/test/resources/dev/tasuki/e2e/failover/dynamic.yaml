@@ -1,0 +1,2 @@
+system.forceSearchAttributesCacheRefreshOnRead: [{ value: true }]
+system.clusterMetadataRefreshInterval: [{ value: 2s }]
