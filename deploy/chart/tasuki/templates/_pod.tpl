@@ -1,3 +1,12 @@
+{{/* The variables from which a worker knows that a change would interrupt Tasuki itself. */}}
+{{- define "tasuki.ownPlace" -}}
+- { name: TASUKI_POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+- { name: TASUKI_POD_NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
+- { name: TASUKI_POD_UID, valueFrom: { fieldRef: { fieldPath: metadata.uid } } }
+- { name: TASUKI_NODE_NAME, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }
+- { name: TASUKI_NODE_IP, valueFrom: { fieldRef: { fieldPath: status.hostIP } } }
+{{- end -}}
+
 {{/*
 The pod template of the starter or of a worker.
 Takes root, component, kind (starter or worker), own (its values), account, port (of management), token (whether it speaks to its cluster).
@@ -65,6 +74,9 @@ spec:
         {{- with .own.pools }}
         - name: TASUKI_WORKER_POOLS
           value: {{ join "," . | quote }}
+        {{- end }}
+        {{- if eq .kind "worker" }}
+        {{- include "tasuki.ownPlace" . | nindent 8 }}
         {{- end }}
         {{- $env := merge (deepCopy (default dict $own.env)) $all.env }}
         {{- include "tasuki.noProxy" (list .root $env) | nindent 8 }}

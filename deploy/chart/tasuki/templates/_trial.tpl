@@ -150,6 +150,7 @@ env:
   - { name: TASUKI_CONFIG, value: /var/lib/tasuki/tasuki.yml }
   # Where commands in this pod find the user's token.
   - { name: XDG_CONFIG_HOME, value: /var/lib/tasuki/user }
+  {{- include "tasuki.ownPlace" . | nindent 2 }}
   {{- include "tasuki.noProxy" (list . .Values.pods.env) | nindent 2 }}
   {{- range $name, $value := .Values.pods.env }}
   - { name: {{ $name }}, value: {{ $value | quote }} }

@@ -13,6 +13,9 @@ import dev.tasuki.activities.dispatch.ActionActivity;
 import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.activities.dispatch.HandlerList;
 import dev.tasuki.activities.dispatch.StoreEvidence;
+import dev.tasuki.activities.hosting.HostingClusters;
+import dev.tasuki.activities.hosting.HostingWarnings;
+import dev.tasuki.activities.hosting.ThisMachine;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.kubernetes.access.Identity;
 import dev.tasuki.activities.kubernetes.access.KubernetesFailures;
@@ -331,7 +334,8 @@ final class HandlerFactory {
             .with(more.handlers())
             .withPlugins(
                 plugins.handlers(new ContextSources(clusters, aws, outbound, secrets)),
-                plugins::whyUnusable);
+                plugins::whyUnusable)
+            .withWarnings(new HostingWarnings(hosting(configuration, clusters), aws));
     Addressees people = installation.people();
     engine.add(
         slackApi
@@ -362,6 +366,19 @@ final class HandlerFactory {
         store,
         configuration.worker().restoredAt(),
         journal);
+  }
+
+  private static HostingClusters hosting(
+      TasukiConfiguration configuration, ConfiguredClusters clusters) {
+    HostingClusters hosting =
+        new HostingClusters(
+            ThisMachine.ofThisProcess(),
+            configuration,
+            clusters,
+            Duration.ofSeconds(1),
+            InstantSource.system());
+    hosting.prepare();
+    return hosting;
   }
 
   /** A long run goes on in further executions; an activity of the run itself is in the latest. */

@@ -252,7 +252,12 @@ public final class ActionActivity implements DynamicActivity {
       AttemptJournal record = new AttemptJournal(journal, handler.contract(), attempt, task);
       try {
         return new HandlerCall<>(
-                handler, attempt, record, answers, new AnswerOffload(task.encoder()))
+                handler,
+                attempt,
+                record,
+                answers,
+                new AnswerOffload(task.encoder()),
+                handlers.warnings())
             .run(phase);
       } catch (AttemptJournal.HistoryLost e) {
         throw e.asFailure();

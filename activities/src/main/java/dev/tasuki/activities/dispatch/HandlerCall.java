@@ -27,7 +27,8 @@ record HandlerCall<I extends Record, O>(
     TemporalAttempt attempt,
     AttemptJournal journal,
     Answers answers,
-    AnswerOffload offload) {
+    AnswerOffload offload,
+    PreviewWarnings warnings) {
   private static final Logger LOG = LoggerFactory.getLogger(ActionActivity.class);
   private static final Look NOTHING = Look.of(new TreeMap<>(), List.of(), Fidelity.NONE);
 
@@ -35,8 +36,7 @@ record HandlerCall<I extends Record, O>(
     return switch (phase) {
       case RESET_CHECK -> offload.ready(NOTHING);
       case IDENTIFY -> offload.ready(ApprovedFacts.withImplementation(handler, NOTHING));
-      case LOOK ->
-          offload.ready(ApprovedFacts.withImplementation(handler, handler.look(input(), attempt)));
+      case LOOK -> offload.ready(ApprovedFacts.withImplementation(handler, look()));
       case PROBE ->
           offload.ready(answers.reduced(journal.probed(probe(), handler), handler, attempt.call()));
       case RESERVE -> offload.ready(detached().reserve(approvedInput(), attempt));
@@ -49,6 +49,13 @@ record HandlerCall<I extends Record, O>(
 
   private I input() {
     return Inputs.decode(handler.contract(), attempt.call().input());
+  }
+
+  private Look look() {
+    Look look = handler.look(input(), attempt);
+    return handler.contract().choose(attempt.call().input()) instanceof ContractFacts facts
+        ? warnings.addedTo(look, facts, attempt)
+        : look;
   }
 
   private ContractFacts facts() {

@@ -24,6 +24,7 @@ public final class HandlerList {
   private final SortedMap<String, ActionHandler<?, ?>> byAction = new TreeMap<>();
   private final Set<String> unconfigured;
   private final Function<String, Optional<Text>> whyUnusable;
+  private final PreviewWarnings warnings;
 
   /**
    * Validates the handlers and indexes them by action.
@@ -33,13 +34,15 @@ public final class HandlerList {
    *     without comparing it with its approval
    */
   public HandlerList(List<? extends ActionHandler<?, ?>> handlers, Set<String> unconfigured) {
-    this(handlers, unconfigured, _ -> Optional.empty());
+    this(handlers, unconfigured, _ -> Optional.empty(), PreviewWarnings.NONE);
   }
 
   private HandlerList(
       List<? extends ActionHandler<?, ?>> handlers,
       Set<String> unconfigured,
-      Function<String, Optional<Text>> whyUnusable) {
+      Function<String, Optional<Text>> whyUnusable,
+      PreviewWarnings warnings) {
+    this.warnings = warnings;
     this.whyUnusable = whyUnusable;
     this.unconfigured = Set.copyOf(unconfigured);
     for (ActionHandler<?, ?> handler : handlers) {
@@ -61,7 +64,16 @@ public final class HandlerList {
 
   public HandlerList with(List<? extends ActionHandler<?, ?>> more) {
     return new HandlerList(
-        Stream.concat(all().stream(), more.stream()).toList(), unconfigured, whyUnusable);
+        Stream.concat(all().stream(), more.stream()).toList(), unconfigured, whyUnusable, warnings);
+  }
+
+  /** The same handlers, whose previews get these warnings. */
+  public HandlerList withWarnings(PreviewWarnings added) {
+    return new HandlerList(all(), unconfigured, whyUnusable, added);
+  }
+
+  PreviewWarnings warnings() {
+    return warnings;
   }
 
   /**
@@ -85,7 +97,8 @@ public final class HandlerList {
         action ->
             taken.contains(action)
                 ? Optional.of(Text.of("plugin-code.taken", action))
-                : reasons.apply(action));
+                : reasons.apply(action),
+        warnings);
   }
 
   public List<ActionHandler<?, ?>> all() {

@@ -10,6 +10,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.attempt.RunReference;
+import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.git.CommitFix;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode.Input;
@@ -83,7 +84,7 @@ class ActionActivityTest {
   private ThroughTemporal with(PreparingHandler<?, ?> only) {
     return new ThroughTemporal(
         new ActionActivity(
-            new HandlerList(List.of(only), Set.of("slack.post")),
+            new HandlerList(List.of(only), Set.of("slack.post")).withWarnings(this::warn),
             List.of(new Echo()),
             credentials,
             _ -> {},
@@ -92,6 +93,20 @@ class ActionActivityTest {
             Optional.empty(),
             Journal.NONE),
         sending);
+  }
+
+  private Look warn(Look look, ContractFacts call, Attempt attempt) {
+    return attempt.call().input().containsValue("own")
+        ? new Look(look.facts(), List.of("warned of " + call.action()), look.fidelity())
+        : look;
+  }
+
+  @Test
+  void aPreviewGetsTheWarningsOfTheWorker() {
+    String look = ActionPhase.LOOK.activityOf("kubernetes.cordon");
+
+    assertThat(temporal.call(look, Calls.of("node", "own"), Look.class).effects())
+        .containsExactly("warned of kubernetes.cordon");
   }
 
   /** An own action that sends without the comparison that its interface would make. */

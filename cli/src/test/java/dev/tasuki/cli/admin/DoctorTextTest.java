@@ -25,6 +25,12 @@ final class DoctorTextTest {
   }
 
   @Test
+  void aWarningIsShownAndIsNoProblem() {
+    assertThat(write(GOOD, Diagnosis.warning("clusters.a", "runs here", "move it")))
+        .endsWith("Warnings:\n  clusters.a: runs here\n    -> move it\n\nNo problems found.\n");
+  }
+
+  @Test
   void aCheckWithoutAnAnswerIsNotCalledWell() {
     assertThat(write(GOOD, UNKNOWN))
         .endsWith("No problems were found, but 1 item could not be checked.\n");

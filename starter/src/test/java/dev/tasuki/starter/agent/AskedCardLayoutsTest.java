@@ -16,6 +16,7 @@ import dev.tasuki.runs.view.RunText;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.asked.AskedCard;
 import dev.tasuki.runs.view.asked.CardRow;
+import dev.tasuki.runs.view.asked.HostingWarning;
 import dev.tasuki.runs.view.asked.ShownScript;
 import dev.tasuki.runs.view.parts.CleanupStep;
 import dev.tasuki.runs.view.parts.CoveredStep;
@@ -54,6 +55,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every front end shows every row of a card. {@code ChatWebhooksTest} has the chat webhooks. */
@@ -178,6 +180,39 @@ final class AskedCardLayoutsTest {
       assertThat(bare(Json.write(ObservedAnswers.Run.of(run, false))))
           .contains(rowsOf(run, Locale.ENGLISH));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "en, This can interrupt Tasuki itself, Tasuki runs on the node n1, finds out what happened",
+    "ja, Tasuki 自身が停止するおそれがあります, Tasuki はノード n1 で動いています, 何が起きたかを確認"
+  })
+  void everyFrontEndWarnsOnceOfAChangeThatCanInterruptTasuki(
+      Locale language, String label, String reason, String meaning) {
+    List<Text> effects =
+        List.of(
+            Text.of("drain.evicts", 7),
+            HostingWarning.asEffect(Text.of("hosting.node", "n1", "ops/worker")));
+    CoveredStep drain =
+        new CoveredStep(
+            "drain",
+            "kubernetes.drain-node",
+            Risk.DISRUPTIVE,
+            new TreeMap<>(),
+            new TreeMap<>(),
+            Text.inEnglish(effects),
+            "uncordon",
+            Fidelity.FULL,
+            effects,
+            Text.EMPTY);
+    RunView run = waitingFor("questions", REQUEST.covering(List.of(drain), List.of(), List.of()));
+
+    forUsers(run, language)
+        .forEach(
+            (name, shown) ->
+                assertThat(shown).as(name).contains(label, meaning).containsOnlyOnce(reason));
+    forUsers(waitingFor("questions", REQUEST), language)
+        .forEach((name, shown) -> assertThat(shown).as(name).doesNotContain(label));
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.tasuki.e2e;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Duration;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.JournalSettings;
@@ -35,6 +36,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -80,6 +82,25 @@ final class DoctorIT {
   void nothingIsWrongWithTheSandboxsOwnFileThoughItsAwsCannotSimulateRights(Sandbox sandbox) {
     Cli.Said said = doctor(sandbox.configuration());
     assertThat(said.text()).endsWith("No problems were found, but 2 items could not be checked.\n");
+    assertThat(said.text()).doesNotContain("Warnings:");
+    assertThat(said.code()).isZero();
+  }
+
+  @Test
+  void inAPodOfAConfiguredClusterItWarnsAndStillPasses(Sandbox sandbox) {
+    JsonNode pod = sandbox.kubernetes().pods().getFirst().path("metadata");
+
+    Cli.Said said =
+        Cli.run(
+            List.of("doctor", "--only", "worker", "--config", sandbox.configuration().toString()),
+            Map.of(
+                "TASUKI_POD_NAME", pod.path("name").asText(),
+                "TASUKI_POD_NAMESPACE", pod.path("namespace").asText(),
+                "TASUKI_POD_UID", pod.path("uid").asText()));
+
+    assertThat(said.text())
+        .containsPattern("Warnings:\n  clusters.\\S+: Tasuki itself runs in .* node-replace")
+        .contains("docs/operate/standby.md");
     assertThat(said.code()).isZero();
   }
 

@@ -5,6 +5,9 @@ import dev.tasuki.activities.aws.ConfiguredAccounts;
 import dev.tasuki.activities.aws.PresignedTokens;
 import dev.tasuki.activities.aws.SystemSigning;
 import dev.tasuki.activities.gitops.render.program.RenderProgramsCheckup;
+import dev.tasuki.activities.hosting.HostingCheckup;
+import dev.tasuki.activities.hosting.HostingClusters;
+import dev.tasuki.activities.hosting.ThisMachine;
 import dev.tasuki.activities.kubernetes.access.ClusterCheckup;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.kubernetes.access.RunnerRolesCheckup;
@@ -65,6 +68,7 @@ import dev.tasuki.workflows.namespace.sharing.SharingCheckup;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -177,6 +181,7 @@ final class WorkerParts implements AutoCloseable {
                                 RoleSource.of(configuration, cluster),
                                 language),
                             () -> clusters.way(cluster.name())))));
+    all.add(new HostingCheckup(hosting(), library::join, language));
     for (ClusterSettings cluster : configuration.clusters().values()) {
       cluster
           .argoCd()
@@ -290,6 +295,15 @@ final class WorkerParts implements AutoCloseable {
       }
     }
     return all;
+  }
+
+  private HostingClusters hosting() {
+    return new HostingClusters(
+        ThisMachine.ofThisProcess(),
+        configuration,
+        clusters,
+        Duration.ofSeconds(30),
+        InstantSource.system());
   }
 
   private static String stsOf(Account account) {

@@ -28,6 +28,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.asked.ApprovalCard;
 import dev.tasuki.runs.view.asked.CardRow;
+import dev.tasuki.runs.view.asked.HostingWarning;
 import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.runs.view.loop.LoopCard;
 import dev.tasuki.runs.view.loop.LoopItem;
@@ -134,6 +135,24 @@ final class FleetTest {
             "Order: 3 waves (1, 15, 14), up to 10 at a time",
             "Stops: after 13 failed items; it goes on past the first 3 without asking",
             "Valid for: 23h, unless the run stands still for 1h");
+  }
+
+  @Test
+  void theOneHostOnWhichTasukiRunsIsNotFoldedAwayAndChangesNoDigest() {
+    World world = World.of(fleet(30, 10, "1 50%", "10%"));
+    for (int host = 0; host < 30; host++) {
+      Text warning = HostingWarning.asEffect(Text.of("hosting.host", "h" + host));
+      world.foresees(SCRIPT, host == 21 ? List.of(warning) : List.of());
+    }
+    RunView view = folded(world.go());
+    RunView elsewhere = folded(World.of(fleet(30, 10, "1 50%", "10%")).go());
+
+    assertThat(rows(view).getFirst())
+        .startsWith("This can interrupt Tasuki itself: The script runs on h21,");
+    assertThat(rows(view))
+        .contains("Unlike the other items: h7: node=odd; h21: it can interrupt Tasuki itself");
+    assertThat(view.open().approvals().getFirst().digest())
+        .isEqualTo(elsewhere.open().approvals().getFirst().digest());
   }
 
   @Test

@@ -92,6 +92,12 @@ abstract class ScriptedCalls<W> {
         action + "/look", new Reply.Says(new Look(facts, List.of("evicts 7 pods"), Fidelity.FULL)));
   }
 
+  W foresees(String action, List<Text> effects) {
+    SortedMap<String, Object> facts = new TreeMap<>();
+    facts.put("uid", "u1");
+    return reply(action + "/look", new Reply.Says(Look.of(facts, effects, Fidelity.FULL)));
+  }
+
   /** The next preview of an action also finds what would be lost. */
   W seesLost(String action, String... lost) {
     SortedMap<String, Object> facts = new TreeMap<>();

@@ -28,6 +28,9 @@ public record Diagnosis(
     /** Not checked: tasuki.yml or the command leaves it out, or it could not be checked. */
     @JsonProperty("left-out")
     LEFT_OUT,
+    /** Nothing is wrong, but operators should know of a risk. */
+    @JsonProperty("warning")
+    WARNING,
     /** Wrong; worker and starter work, and something that users count on does not. */
     @JsonProperty("degraded")
     DEGRADED,
@@ -49,6 +52,10 @@ public record Diagnosis(
     return new Diagnosis(part, Condition.LEFT_OUT, why, Optional.of(fix));
   }
 
+  public static Diagnosis warning(String part, String text, String advice) {
+    return new Diagnosis(part, Condition.WARNING, text, Optional.of(advice));
+  }
+
   public static Diagnosis degraded(String part, String text, String fix) {
     return new Diagnosis(part, Condition.DEGRADED, text, Optional.of(fix));
   }
@@ -64,7 +71,7 @@ public record Diagnosis(
 
   /** Whether somebody has something to fix. */
   public boolean wrong() {
-    return condition.compareTo(Condition.LEFT_OUT) > 0;
+    return condition.compareTo(Condition.DEGRADED) >= 0;
   }
 
   /** Whether a check was tried and gave no answer. */

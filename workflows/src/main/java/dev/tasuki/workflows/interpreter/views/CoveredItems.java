@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.signed.Rerun;
+import dev.tasuki.runs.view.asked.HostingWarning;
 import dev.tasuki.runs.view.loop.CoveredLoop;
 import dev.tasuki.runs.view.loop.ItemState;
 import dev.tasuki.runs.view.parts.CoveredStep;
@@ -26,6 +27,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The items of one loop that an approval request covers, grouped by what would be done to them. */
 final class CoveredItems {
@@ -34,6 +36,9 @@ final class CoveredItems {
 
   private static final int MOST_GROUPS = 4;
   private static final int LONGEST_COMPARED = 256;
+
+  /** The name of a value that sets an item apart if its change can interrupt Tasuki. */
+  private static final String HOSTS = "can interrupt";
 
   final Node loop;
   private final Run run;
@@ -79,7 +84,10 @@ final class CoveredItems {
     if (ScriptRules.applyTo(step.action())) {
       step.facts().forEach(shown::putIfAbsent);
     } else {
-      shown.put("effects", String.join("; ", step.effects()));
+      shown.put("effects", String.join("; ", Text.inEnglish(HostingWarning.otherEffects(step))));
+    }
+    if (HostingWarning.isIn(step)) {
+      shown.put(HOSTS, "Tasuki");
     }
     return shown;
   }
@@ -128,9 +136,21 @@ final class CoveredItems {
   }
 
   private List<List<Node>> shownGroups() {
-    return values.size() <= ALL_SHOWN
-        ? groups
-        : groups.subList(0, Math.min(groups.size(), MOST_GROUPS));
+    if (values.size() <= ALL_SHOWN) {
+      return groups;
+    }
+    return Stream.concat(
+            groups.stream().limit(MOST_GROUPS),
+            groups.stream()
+                .skip(MOST_GROUPS)
+                .filter(group -> hostsTasuki(group.getFirst()))
+                .limit(MOST_GROUPS))
+        .toList();
+  }
+
+  private boolean hostsTasuki(Node item) {
+    return values.getOrDefault(item, Collections.emptySortedMap()).keySet().stream()
+        .anyMatch(name -> name.endsWith(" " + HOSTS));
   }
 
   /** The first item of each group that is shown. */
@@ -209,9 +229,10 @@ final class CoveredItems {
   private Text differences(Node item) {
     Map<String, String> usual = shape(groups.getFirst().getFirst());
     Map<String, String> own = shape(item);
-    return own.keySet().equals(usual.keySet())
-        ? list(item, name -> !Objects.equals(own.get(name), usual.get(name)))
-        : Text.of("item.differs");
+    if (own.keySet().equals(usual.keySet())) {
+      return list(item, name -> !Objects.equals(own.get(name), usual.get(name)));
+    }
+    return Text.of(hostsTasuki(item) ? "item.hosts-tasuki" : "item.differs");
   }
 
   /** The item's values that not all items have. */

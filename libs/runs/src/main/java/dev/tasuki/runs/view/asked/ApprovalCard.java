@@ -142,6 +142,10 @@ public record ApprovalCard(
     CardRows rows = new CardRows(language, times);
     rows.add(
         WARNING,
+        "hosting",
+        HostingWarning.lines(request.steps()).stream().map(it -> it.in(language)).toList());
+    rows.add(
+        WARNING,
         request.revision() == 1 ? "why-asked" : "differences",
         request.differenceTexts().stream()
             .map(StepTitles.of(run)::in)

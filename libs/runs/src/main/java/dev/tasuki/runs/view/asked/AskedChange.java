@@ -44,12 +44,10 @@ public record AskedChange(
       boolean sameDryRun,
       Locale language,
       UnaryOperator<String> times) {
-    List<String> effects = step.effectTexts().stream().map(it -> it.in(language, times)).toList();
+    List<Text> foreseen = HostingWarning.otherEffects(step);
+    List<String> effects = foreseen.stream().map(it -> it.in(language, times)).toList();
     List<String> summary =
-        step.effectTexts().stream()
-            .filter(it -> !isRemark(it))
-            .map(it -> it.in(language, times))
-            .toList();
+        foreseen.stream().filter(it -> !isRemark(it)).map(it -> it.in(language, times)).toList();
     String dryRun = ChangeWords.dryRun(step.fidelity(), language);
     CardRows details = new CardRows(language, times);
     details.add(DETAIL, "action", step.action());

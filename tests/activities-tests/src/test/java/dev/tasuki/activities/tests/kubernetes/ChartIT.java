@@ -36,6 +36,18 @@ class ChartIT {
   }
 
   @Test
+  void workersAndTheTrialAreToldTheirPodAndNode() throws Exception {
+    HelmChart chart = new HelmChart(folder);
+    Path trial = Files.writeString(folder.resolve("trial.yaml"), "image: { repository: a.test/t }");
+
+    for (Path values : List.of(HelmChart.example("small"), trial)) {
+      assertThat(chart.template("tasuki", List.of(values)).ofSuccess())
+          .containsPattern("TASUKI_POD_UID, .* metadata.uid ")
+          .containsPattern("TASUKI_NODE_NAME, .* spec.nodeName ");
+    }
+  }
+
+  @Test
   void aProxyIsLetThroughAndIsNotUsedWithinTheCluster() throws Exception {
     Path file =
         Files.writeString(
