@@ -267,10 +267,10 @@ final class HostingWarningsTest {
         """
             .formatted(member));
     String inputs =
-        "service: autoscaling, operation: SetDesiredCapacity, params: {autoScalingGroupName: web, desiredCapacity: %d}";
+        "service: autoscaling, operation: SetDesiredCapacity, params: {autoScalingGroupName: web, desiredCapacity: %d}"
+            .formatted(size);
 
-    assertThat(warning("shop", "aws.call", inputs.formatted(size), "").contains("group web"))
-        .isEqualTo(warned);
+    assertThat(warning("shop", "aws.call", inputs, "").contains("group web")).isEqualTo(warned);
   }
 
   @Test
