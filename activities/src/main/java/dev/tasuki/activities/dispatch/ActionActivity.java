@@ -246,7 +246,12 @@ public final class ActionActivity implements DynamicActivity {
           new AttemptJournal(journal, handler.contract(), attempt, task, failedOver);
       try {
         return new HandlerCall<>(
-                handler, attempt, record, answers, new AnswerOffload(task.encoder()))
+                handler,
+                attempt,
+                record,
+                answers,
+                new AnswerOffload(task.encoder()),
+                handlers.warnings())
             .run(phase);
       } catch (AttemptJournal.HistoryLost e) {
         throw e.asFailure();
