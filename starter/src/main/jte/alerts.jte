@@ -1,3 +1,4 @@
+@import dev.tasuki.record.Target
 @import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.alert.AlertsPage
@@ -16,7 +17,7 @@
           @if(what.outcome().equals("unmatched"))<p>${words.text("web.alerts.unmatched.about")}</p>@endif
           @if(!entry.message().isEmpty())<p class="sentence">${entry.messageText().in(words.language())}</p>@endif
           <p class="muted facts">
-            @for(String fact : java.util.List.of(what.integration(), what.severity(), what.target(), what.runbook()))@if(!fact.isEmpty())<span>${fact}</span>@endif@endfor
+            @for(String fact : java.util.List.of(what.integration(), what.severity(), Target.shown(what.target()), what.runbook()))@if(!fact.isEmpty())<span>${fact}</span>@endif@endfor
             @if(entry.count() > 1)<span>${words.text("web.alerts.times", entry.count())}</span>@endif
           </p>
         </div>

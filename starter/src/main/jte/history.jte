@@ -30,7 +30,7 @@
               @if(!one.subject().isEmpty())<span class="code">${one.subject()}</span>@endif
               @if(runs.results().containsKey(run.id()))<p>${runs.results().get(run.id())}</p>@endif
               <p class="muted facts">
-                <span>${run.target()}</span><span>${words.mode(run.mode())}</span><span>${words.text("web.by", run.accountable())}</span>
+                @template.parts.target(name = run.target())<span>${words.mode(run.mode())}</span><span>${words.text("web.by", run.accountable())}</span>
                 @if(one.incident().isPresent())<span><a href="${PagePaths.incident(one.incident().get())}">${one.incident().get()}</a></span>@endif
                 <span>@template.parts.time(words = words, at = run.started())</span>
                 @if(run.ended().isPresent())<span>${words.span(Duration.between(run.started(), run.ended().get()))}</span>@endif

@@ -26,7 +26,7 @@
           @if(!incident.deputy().isEmpty())<dt>${words.text("web.incident.deputy")}</dt><dd>${incident.deputy()}</dd>@endif
           @if(!incident.opening().service().isEmpty())<dt>${words.text("web.incident.service")}</dt><dd>${incident.opening().service()}</dd>@endif
           @if(!incident.opening().targets().isEmpty())<dt>${words.text("web.target")}</dt><dd>${String.join(", ", incident.opening().targets())}</dd>@endif
-          <dt>${words.text("web.incident.detected")}</dt><dd>@template.parts.time(words = words, at = incident.detected()) ${words.zoneName()}</dd>
+          <dt>${words.text("web.incident.detected")}</dt><dd>@template.parts.time(words = words, at = incident.detected())</dd>
           <dt>${words.text("web.duration")}</dt>
           <dd>${words.span(ResponseTimes.of(incident).resolve().orElse(Duration.between(incident.detected(), incident.closed().map(it -> it.at()).orElse(words.now()))))}</dd>
         </dl>

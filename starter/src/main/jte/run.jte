@@ -1,4 +1,5 @@
 @import dev.tasuki.runs.view.run.RunFailure
+@import dev.tasuki.runs.view.run.RunbookVersion
 @import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
@@ -25,7 +26,7 @@
         @for(var by : told.startedBy())<span>${by}</span>@endfor
         <span>@template.parts.time(words = words, at = run.start().at(), ago = true)</span>
       </p>
-      @if(run.start().bundle().isPresent())<p class="muted">${words.text("web.run.origin", run.start().bundle().get())}</p>@endif
+      @if(run.start().bundle().isPresent())<p class="muted" title="${run.start().bundle().get()}">${words.text("web.run.origin", RunbookVersion.of(run.start().bundle().get()))}</p>@endif
     </div>
   </header>
   <div class="columns">

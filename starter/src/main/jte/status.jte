@@ -1,3 +1,4 @@
+@import dev.tasuki.record.Target
 @import dev.tasuki.runs.signed.SwitchScope
 @import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Visit
@@ -45,7 +46,7 @@
           @for(var finding : report.findings())
             <div class="row">
               <div class="grow">
-                <a class="title" href="${finding.run().map(PagePaths::run).orElse(PagePaths.runbook(finding.runbook()))}">${finding.runbook()} · ${finding.target()}</a>
+                <a class="title" href="${finding.run().map(PagePaths::run).orElse(PagePaths.runbook(finding.runbook()))}">${Target.after(finding.runbook(), finding.target())}</a>
                 <p class="muted">${finding.why()}</p>
               </div>
             </div>

@@ -1,3 +1,4 @@
+@import dev.tasuki.record.Target
 @import dev.tasuki.protocol.api.OpenFailure
 @import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Visit
@@ -8,7 +9,7 @@
 !{var words = visit.words(); var run = failure.run(); var headline = OpenProblems.headline(failure, words);}
 <article class="failure bad">
   <p class="muted facts">
-    <span><strong>${run.target()}</strong> (${failure.environment()})</span>
+    @if(!Target.shown(run.target()).isEmpty())<span><strong>${run.target()}</strong> (${failure.environment()})</span>@endif
     @if(!failure.object().isEmpty() && !failure.object().equals(headline))<span><strong>${failure.object()}</strong></span>@endif
     @for(var alert : failure.alertCounts())
       <span><a href="${PagePaths.run(alert.run())}">${alert.name()}</a>@if(alert.count() > 1) ×${alert.count()}@endif</span>

@@ -63,7 +63,7 @@
         <span class="tile waiting">@template.parts.icon(name = "clock")</span>
         <div class="grow">
           <strong>${measure.what()}</strong>
-          <p class="muted facts"><span>${measure.target()}</span><span>${measure.owner()}</span><span>@template.parts.time(words = words, at = measure.since(), ago = true)</span></p>
+          <p class="muted facts">@template.parts.target(name = measure.target())<span>${measure.owner()}</span><span>@template.parts.time(words = words, at = measure.since(), ago = true)</span></p>
         </div>
       </a>
     @endfor

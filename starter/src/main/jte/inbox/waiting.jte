@@ -22,7 +22,7 @@
         <strong>${item.headline()}</strong>
         <p class="muted facts">
           @if(!item.headline().equals(item.runbook()))<span>${item.runbook()}</span>@endif
-          <span>${item.run().target()} (${item.environment()})</span>
+          @template.parts.target(name = item.run().target(), environment = item.environment())
           @if(item.incident().isPresent())<span>${item.incident().get()}</span>@endif
           <span>${words.text("web.by", item.run().accountable())}</span>
         </p>

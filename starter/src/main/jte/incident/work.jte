@@ -18,7 +18,7 @@
         @for(var asked : run.waits())
           <p>${words.text(asked.kind().equals(IncidentRun.Asked.GATE) ? "web.inbox.approval" : asked.kind().equals(IncidentRun.Asked.FORM) ? "web.inbox.form" : "web.inbox.held")}: ${words.said(run.titles().in(asked.prompt()))}</p>
         @endfor
-        <p class="muted facts"><span>${run.target()}</span><span>${words.mode(run.mode())}</span><span>@template.parts.time(words = words, at = run.started())</span></p>
+        <p class="muted facts">@template.parts.target(name = run.target())<span>${words.mode(run.mode())}</span><span>@template.parts.time(words = words, at = run.started())</span></p>
       </div>
       <div class="end">@template.parts.badge(tone = tone, label = words.state(run.shownState(), run.mode()))</div>
     </a>

@@ -3,4 +3,4 @@
 @param PageWords words
 @param Instant at
 @param boolean ago = false
-<time datetime="${at.toString()}" title="${words.time(at)} ${words.zoneName()}">${ago ? words.ago(at) : words.time(at)}</time>
+<time datetime="${at.toString()}" title="${words.time(at)}">${ago ? words.ago(at) : words.time(at)}</time>

@@ -1,3 +1,4 @@
+@import dev.tasuki.runs.view.parts.RunLock
 @import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.run.RunScreen
@@ -18,7 +19,7 @@
       <dt>${words.text("web.incident")}</dt><dd><a href="${PagePaths.incident(page.incident().get())}">${page.incident().get()}</a></dd>
     @endif
     <dt>${words.text("web.mode")}</dt><dd>${words.mode(run.start().mode().word())}</dd>
-    <dt>${words.text("web.started")}</dt><dd>@template.parts.time(words = words, at = run.start().at()) ${words.zoneName()}</dd>
+    <dt>${words.text("web.started")}</dt><dd>@template.parts.time(words = words, at = run.start().at())</dd>
     <dt>${words.text("web.duration")}</dt><dd>${words.span(Duration.between(run.start().at(), run.progress().ended().orElse(words.now())))}</dd>
     @if(run.start().alert().isPresent())
       !{var alert = run.start().alert().get();}
@@ -27,7 +28,7 @@
     @endif
     @for(var lock : run.open().locks())
       <dt>${words.text("web.lock")}</dt>
-      <dd>${lock.key()} <span class="muted">${words.text(lock.held() ? "view.lock.held" : "view.lock.wanted")}</span></dd>
+      <dd>${RunLock.shown(lock.key())} <span class="muted">${words.text(lock.held() ? "view.lock.held" : "view.lock.wanted")}</span></dd>
     @endfor
   </dl>
   @if(!run.start().parameters().isEmpty())

@@ -1,3 +1,4 @@
+@import dev.tasuki.record.Target
 @import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
@@ -26,7 +27,7 @@
     <aside class="card">
       <h2>${words.text("web.standing.request")}</h2>
       @for(var place : page.places())
-        <a class="row" href="${PagePaths.standingRequest(place.runbook())}&amp;target=${place.target()}"><strong class="grow">${place.runbook()}</strong>${place.target()}</a>
+        <a class="row" href="${PagePaths.standingRequest(place.runbook())}&amp;target=${place.target()}"><strong class="grow">${place.runbook()}</strong>${Target.shown(place.target())}</a>
       @else
         <p class="row muted">${words.text("web.standing.nowhere")}</p>
       @endfor

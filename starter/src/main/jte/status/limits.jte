@@ -1,3 +1,5 @@
+@import dev.tasuki.runs.view.parts.RunLock
+@import dev.tasuki.record.Target
 @import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.status.StatusPage
@@ -12,7 +14,7 @@
     @for(var breaker : breakers)
       <div class="row wraps">
         <div class="grow">
-          <strong>${breaker.runbook()} · ${breaker.target()}</strong>
+          <strong>${Target.after(breaker.runbook(), breaker.target())}</strong>
           <p class="muted">${words.text("web.status.breaker." + breaker.cause(), breaker.count())}</p>
           @if(breaker.until().isPresent())<p class="muted">${words.text("web.until", words.time(breaker.until().get()))}</p>@endif
         </div>
@@ -30,7 +32,7 @@
     @for(var lock : locks.locks())
       <div class="row wraps">
         <div class="grow">
-          <strong>${lock.key()}</strong>
+          <strong>${RunLock.shown(lock.key())}</strong>
           <p class="muted facts">
             @for(var holder : lock.holder().stream().toList())
               <span>@if(RunIds.isWhole(holder.run()))<a href="${PagePaths.run(holder.run())}">${holder.runbook()}</a>@else${words.text("web.status.lock.hidden")}@endif</span>

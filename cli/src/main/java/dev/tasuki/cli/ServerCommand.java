@@ -4,6 +4,7 @@ import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.runs.view.LocalTimes;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -28,7 +29,8 @@ import picocli.CommandLine.Option;
 public abstract class ServerCommand extends OutputCommand {
   private static final String DEFAULT_SERVER = "http://localhost:8080";
   private static final Pattern DIGEST = Pattern.compile("(?:sha256:)?([0-9a-f]{8,64})");
-  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm z", Locale.ENGLISH);
 
   @Option(
       names = "--server",
@@ -119,7 +121,7 @@ public abstract class ServerCommand extends OutputCommand {
   }
 
   public final String time(Instant at) {
-    return TIME.format(at.atZone(terminal().zone()));
+    return TIME.format(LocalTimes.at(at, terminal().zone()));
   }
 
   private String token() {

@@ -215,7 +215,7 @@ class IncidentCommandsTest {
         .contains("INC-2026-0142  SEV2      investigating  -")
         .doesNotContain("\u001b");
     assertThat(run("log 142").out)
-        .isEqualTo("11-22 03:02:05 ben opened the incident as SEV2 (#1)\n");
+        .isEqualTo("11-22 03:02:05 UTC ben opened the incident as SEV2 (#1)\n");
   }
 
   @Test

@@ -12,6 +12,7 @@ import dev.tasuki.journal.chain.JournalSearch;
 import dev.tasuki.journal.chain.JournalSegment;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.record.Target;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.MomentText;
@@ -190,7 +191,9 @@ public final class AuditCommand extends JournalCommand {
             DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
                 row.at().truncatedTo(ChronoUnit.SECONDS).atZone(terminal().zone()));
         String about =
-            row.run().isEmpty() ? (row.runbook() + " " + row.target()).strip() : row.run();
+            row.run().isEmpty()
+                ? (row.runbook() + " " + Target.shown(row.target())).strip()
+                : row.run();
         String kind = row.kind().equals(QUESTION) ? APPROVAL_REQUEST : row.kind();
         table.row(
             Stream.of(at, kind, row.person(), about, row.step(), row.text())

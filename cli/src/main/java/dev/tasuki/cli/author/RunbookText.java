@@ -62,7 +62,7 @@ final class RunbookText {
     PinnedRunbook pinned = runbook.pin(language.getLanguage());
     List<PlannedStep> steps = PlannedSteps.of(pinned, Template::text);
     text.line(0, "");
-    KnownText known = KnownText.beforeAnyStart(language);
+    KnownText known = KnownText.beforeAnyStart(language).within(pinned.definition());
     ChangesText.write(ChangeList.of(PlannedChanges.of(pinned, known), steps, language), text);
     if (!definition.parameters().isEmpty()) {
       text.line(0, "");

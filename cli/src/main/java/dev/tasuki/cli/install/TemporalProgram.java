@@ -46,6 +46,7 @@ public record TemporalProgram(Path path, String server) {
     Path folder = UserFolder.CACHE.in(environment).resolve("tools/temporal-" + PINNED);
     Path cached = folder.resolve("temporal");
     Path fetch = home.resolve("tools/temporal/fetch");
+    boolean fetchFailed = false;
     if (!Files.isExecutable(shipped)
         && !Files.isExecutable(cached)
         && Files.isExecutable(fetch)
@@ -53,7 +54,9 @@ public record TemporalProgram(Path path, String server) {
             .anyMatch(name -> SearchPath.find(path, name).isPresent())) {
       command.terminal().complain(command.text("cli.server.fetching", PINNED));
       // It says itself why it has failed, and the PATH is tried then.
-      var _ = new ProcessBuilder(fetch.toString(), folder.toString()).inheritIO().start().waitFor();
+      fetchFailed =
+          new ProcessBuilder(fetch.toString(), folder.toString()).inheritIO().start().waitFor()
+              != 0;
     }
     List<Path> found =
         Stream.of(
@@ -64,6 +67,9 @@ public record TemporalProgram(Path path, String server) {
             .toList();
     if (found.isEmpty()) {
       throw new CliException(ExitCode.CANNOT_REACH, command.text("cli.server.no-temporal", PINNED));
+    }
+    if (fetchFailed) {
+      command.terminal().complain(command.text("cli.server.other-temporal"));
     }
     return found;
   }

@@ -4,6 +4,7 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.ServerCommand;
 import dev.tasuki.cli.TextTable;
 import dev.tasuki.protocol.api.CloseRequest;
+import dev.tasuki.record.Target;
 import dev.tasuki.runs.breaker.Breaker;
 import dev.tasuki.runs.terminal.TerminalText;
 import java.util.UUID;
@@ -24,7 +25,7 @@ public final class BreakersCommand extends ServerCommand {
   private void rows(TextTable listing, Breaker breaker) {
     listing.row(
         TerminalText.line(breaker.runbook()),
-        TerminalText.line(breaker.target()),
+        TerminalText.line(Target.shown(breaker.target())),
         text("cli.breakers." + breaker.cause(), breaker.count()),
         time(breaker.opened()),
         breaker.until().map(this::time).orElseGet(() -> text("cli.breakers.person")),

@@ -7,6 +7,7 @@ import dev.tasuki.protocol.api.LockSummary;
 import dev.tasuki.protocol.api.TakeRequest;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.NowText;
+import dev.tasuki.runs.view.parts.RunLock;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -32,7 +33,7 @@ public final class LocksCommand extends ServerCommand {
   }
 
   private void rows(TextTable listing, LockSummary lock) {
-    String key = TerminalText.line(lock.key());
+    String key = TerminalText.line(RunLock.shown(lock.key()));
     lock.holder().ifPresent(run -> listing.row(row(key, text("cli.locks.has"), run)));
     lock.settled()
         .ifPresent(until -> listing.row(key, text("cli.locks.settles"), "", time(until), ""));

@@ -7,6 +7,7 @@ import dev.tasuki.cli.ServerCommand;
 import dev.tasuki.cli.TextTable;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.runs.view.run.RunStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,7 +112,7 @@ public final class RunsCommand extends ServerCommand {
       return text("cli.runs.now.over", state(run));
     }
     if (run.lock().isPresent()) {
-      return text("cli.runs.now.lock", TerminalText.line(run.lock().get()));
+      return text("cli.runs.now.lock", TerminalText.line(RunLock.shown(run.lock().get())));
     }
     if (run.waitsFor().filter(RunSummary.WaitsFor.OTHER::equals).isPresent()) {
       return text("cli.runs.now.other");

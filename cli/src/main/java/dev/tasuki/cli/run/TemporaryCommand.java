@@ -4,6 +4,7 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.ServerCommand;
 import dev.tasuki.cli.TextTable;
 import dev.tasuki.protocol.api.TemporaryMeasure;
+import dev.tasuki.record.Target;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.NowText;
 import picocli.CommandLine.Command;
@@ -30,7 +31,7 @@ public final class TemporaryCommand extends ServerCommand {
   private void row(TextTable listing, TemporaryMeasure measure) {
     listing.row(
         TerminalText.line(measure.what()),
-        TerminalText.line(measure.target()),
+        TerminalText.line(Target.shown(measure.target())),
         time(measure.since()),
         TerminalText.line(measure.owner()),
         TerminalText.line(measure.run()),

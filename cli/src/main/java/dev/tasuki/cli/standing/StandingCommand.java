@@ -7,6 +7,7 @@ import dev.tasuki.cli.TextTable;
 import dev.tasuki.protocol.api.RevocationRequest;
 import dev.tasuki.protocol.api.StandingView;
 import dev.tasuki.protocol.command.UserCommand;
+import dev.tasuki.record.Target;
 import dev.tasuki.runs.terminal.TerminalText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -37,7 +38,7 @@ public final class StandingCommand extends ServerCommand {
     listing.row(
         TerminalText.line(view.id()),
         TerminalText.line(view.runbook()),
-        TerminalText.line(view.target()),
+        TerminalText.line(Target.shown(view.target())),
         view.stateInWords().in(language()),
         time(view.until()),
         Integer.toString(view.timesUsed()));

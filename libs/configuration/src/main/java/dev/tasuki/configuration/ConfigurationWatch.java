@@ -109,7 +109,8 @@ public final class ConfigurationWatch {
         + state.refused().map(why -> "; the changed file is refused: " + why).orElse("")
         + (state.needsRestart().isEmpty()
             ? ""
-            : "; restart this process to apply " + String.join(", ", state.needsRestart()));
+            : "; changes to %s apply after a restart, which \"tasuki server\" does by itself"
+                .formatted(String.join(", ", state.needsRestart())));
   }
 
   /**

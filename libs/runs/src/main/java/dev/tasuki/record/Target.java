@@ -49,6 +49,24 @@ public record Target(
     return !kind.equals("none");
   }
 
+  /**
+   * Its name and environment. Without a target, it is the word that a sentence tests to leave the
+   * target out.
+   */
+  public String withEnvironment() {
+    return isPlace() ? name + " · " + environment : name;
+  }
+
+  /** The name as users read it: empty for a run without a target. */
+  public static String shown(String name) {
+    return name.equals(none().name()) ? "" : name;
+  }
+
+  /** A title or a runbook's id, followed by the target if there is one. */
+  public static String after(String subject, String name) {
+    return shown(name).isEmpty() ? subject : subject + " · " + name;
+  }
+
   public static Target none() {
     return new Target("none", "none", "", "", "production", "");
   }

@@ -3,6 +3,7 @@ package dev.tasuki.runbook.plan;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.expression.Bindings;
@@ -17,11 +18,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The templates of a runbook on one line each, with the values that are known before it runs. */
@@ -42,24 +45,31 @@ public final class KnownText implements ShownTemplates {
   private final boolean expressions;
   private final Optional<Call> call;
   private final Locale language;
+  private final Set<String> forms;
   private final UnknownValues placeholders;
 
   /** The block whose inside this is, and the scope around it. */
   private record Call(Step.Block block, KnownText caller) {}
 
   private KnownText(
-      Bindings known, Bindings fixed, boolean expressions, Optional<Call> call, Locale language) {
+      Bindings known,
+      Bindings fixed,
+      boolean expressions,
+      Optional<Call> call,
+      Locale language,
+      Set<String> forms) {
     this.fixed = fixed;
     this.known = known;
     this.expressions = expressions;
     this.call = call;
     this.language = language;
-    this.placeholders = new UnknownValues(language);
+    this.forms = forms;
+    this.placeholders = new UnknownValues(language, forms);
   }
 
   /** What only the run will know stands as its name, such as {@code ‹version›}. */
   public static KnownText inWords(Bindings known, Locale language) {
-    return new KnownText(known, NOTHING, false, Optional.empty(), language);
+    return new KnownText(known, NOTHING, false, Optional.empty(), language, Set.of());
   }
 
   /** Where neither parameters nor a target are given. */
@@ -69,18 +79,30 @@ public final class KnownText implements ShownTemplates {
 
   /** What only the run will know is its expression, in angle brackets. */
   public static KnownText withExpressions(Bindings known, Locale language) {
-    return new KnownText(known, NOTHING, true, Optional.empty(), language);
+    return new KnownText(known, NOTHING, true, Optional.empty(), language, Set.of());
   }
 
   /** The same for a run that has exactly these parameters, so that they decide its conditions. */
   public KnownText decidedBy(SortedMap<String, Object> parameters) {
     return new KnownText(
-        known, Bindings.of(Map.of("params", parameters)), expressions, call, language);
+        known, Bindings.of(Map.of("params", parameters)), expressions, call, language, forms);
+  }
+
+  /** The same for this runbook, so that the answers to its forms are called what they are. */
+  public KnownText within(RunbookDefinition runbook) {
+    Set<String> ids =
+        Outline.of(runbook).placedSteps().stream()
+            .map(PlacedStep::step)
+            .filter(Step.Ask.class::isInstance)
+            .map(Step::name)
+            .collect(Collectors.toSet());
+    return new KnownText(known, fixed, expressions, call, language, ids);
   }
 
   @Override
   public KnownText inside(Step.Block block) {
-    return new KnownText(known, fixed, expressions, Optional.of(new Call(block, this)), language);
+    return new KnownText(
+        known, fixed, expressions, Optional.of(new Call(block, this)), language, forms);
   }
 
   @Override

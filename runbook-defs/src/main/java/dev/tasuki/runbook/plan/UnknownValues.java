@@ -9,6 +9,7 @@ import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Marks a value that only the run will know with the name that its author gave it, such as {@code
@@ -20,7 +21,11 @@ final class UnknownValues {
 
   private final Locale language;
 
-  UnknownValues(Locale language) {
+  /** The ids of the runbook's forms. */
+  private final Set<String> forms;
+
+  UnknownValues(Locale language, Set<String> forms) {
+    this.forms = forms;
     this.language = language;
   }
 
@@ -67,10 +72,15 @@ final class UnknownValues {
     return text.strip().replaceFirst("^‹([^‹›]*)›$", "$1");
   }
 
-  private static String named(ExpressionTree tree) {
-    return firstPath(tree)
-        .map(path -> "‹" + path.replaceAll("^(params|vars|(.*\\.)?steps)\\.|\\.(en|ja)$", "") + "›")
-        .orElse(NAMELESS);
+  private String named(ExpressionTree tree) {
+    return firstPath(tree).map(path -> "‹" + name(path) + "›").orElse(NAMELESS);
+  }
+
+  private String name(String path) {
+    String[] parts = path.split("\\.", 3);
+    return parts.length == 3 && parts[0].equals("steps") && forms.contains(parts[1])
+        ? Text.of("planned.from-form", parts[2]).in(language)
+        : path.replaceAll("^(params|vars|(.*\\.)?steps)\\.|\\.(en|ja)$", "");
   }
 
   private static Optional<String> firstPath(ExpressionTree tree) {

@@ -124,6 +124,35 @@ class KnownTextTest {
   }
 
   @Test
+  void anAnswerToAFormIsCalledSo() {
+    String asking =
+        """
+        runbook: asking
+        title: Asking
+        category: node
+        owner: "@sre"
+        target: none
+        steps:
+          - id: pick
+            ask:
+              text: Which order?
+              who: ["@sre"]
+              fields:
+                order: { type: string, description: The order }
+        """;
+    FilesChecker.Checked checked =
+        FilesChecker.check(
+            List.of(List.of(new SourceText("a.yaml", asking))), StandardCatalogue.get());
+    assertThat(checked.runbooks()).as("%s", checked.problems()).hasSize(1);
+    KnownText known =
+        KnownText.beforeAnyStart(Locale.ENGLISH)
+            .within(checked.runbooks().firstEntry().getValue().definition());
+
+    assertThat(known.of(new Template("Set ${steps.pick.order} to paid")))
+        .isEqualTo("Set ‹order from the form› to paid");
+  }
+
+  @Test
   void twoValuesOfOneNameDoNotReadAsTheSameValue() {
     KnownText known = KnownText.beforeAnyStart(Locale.ENGLISH);
 

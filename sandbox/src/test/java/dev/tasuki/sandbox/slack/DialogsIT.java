@@ -377,17 +377,24 @@ class DialogsIT {
         .contains("*Does not ask first*", "*Reason:* ill", "*Incident:* I-1", "Marked as a drill");
     assertThat(fixture.service.starts).isEmpty();
 
-    Matcher again = Pattern.compile("`/runbook (start .*confirm:[0-9a-f]+:)`").matcher(plan);
+    assertThat(plan).as("its button is enough").doesNotContain("confirm:");
+
+    fixture.slack.command(
+        SlackFixture.ALICE,
+        "start node-replace node=n1 target=prod-a mode=execute reason=ill confirm:0:prod-a");
+    Matcher again =
+        Pattern.compile("`/runbook (start .*confirm:[0-9a-f]+:)`")
+            .matcher(fixture.told(SlackFixture.ALICE, 2));
     assertThat(again.find()).isTrue();
     String command = again.group(1);
     fixture.slack.command(SlackFixture.ALICE, command + "yes");
-    assertThat(fixture.told(SlackFixture.ALICE, 2)).contains("not the right one");
+    assertThat(fixture.told(SlackFixture.ALICE, 3)).contains("not the right one");
     fixture.slack.command(SlackFixture.ALICE, command.replace("n1", "n2") + "prod-a");
-    assertThat(fixture.told(SlackFixture.ALICE, 3)).contains("another plan");
+    assertThat(fixture.told(SlackFixture.ALICE, 4)).contains("another plan");
     assertThat(fixture.service.starts).isEmpty();
 
     fixture.slack.command(SlackFixture.ALICE, command + "　ｐｒｏｄ－ａ");
-    assertThat(fixture.told(SlackFixture.ALICE, 4)).contains("Started", Views.RUN);
+    assertThat(fixture.told(SlackFixture.ALICE, 5)).contains("Started", Views.RUN);
     assertThat(fixture.service.starts)
         .singleElement()
         .satisfies(start -> assertThat(start.definition()).contains(Views.DIGEST));

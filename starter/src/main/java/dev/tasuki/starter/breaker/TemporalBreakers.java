@@ -2,6 +2,7 @@ package dev.tasuki.starter.breaker;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Target;
 import dev.tasuki.runs.breaker.StormAsks;
 import dev.tasuki.runs.breaker.StormBoard;
 import dev.tasuki.runs.breaker.StormRulings;
@@ -93,7 +94,7 @@ public final class TemporalBreakers {
                 .setTaskQueue(TaskQueues.DEFAULT)
                 .setWorkflowIdConflictPolicy(
                     WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_USE_EXISTING)
-                .setStaticSummary("Breakers: what alerts have started on " + asks.target())
+                .setStaticSummary(Target.after("Breakers: what alerts have started", asks.target()))
                 .build());
     UpdateOptions<StormRulings> options =
         UpdateOptions.newBuilder(StormRulings.class)

@@ -104,10 +104,12 @@ public final class PageWords {
     return ChangeWords.risk(Risk.ofWord(word), language);
   }
 
-  /** Day and minute; with the year unless it is this one. */
+  /** Day, minute and zone; with the year unless it is this one. */
   public String time(Instant at) {
     boolean thisYear = at.atZone(zone).getYear() == now.atZone(zone).getYear();
-    return format(text(thisYear ? "web.format.time" : "web.format.time.year"), at);
+    return format(text(thisYear ? "web.format.time" : "web.format.time.year"), at)
+        + " "
+        + zoneName(at);
   }
 
   public String day(Instant at) {
@@ -115,7 +117,7 @@ public final class PageWords {
   }
 
   public String clock(Instant at) {
-    return format("HH:mm:ss", at);
+    return format("HH:mm:ss", at) + " " + zoneName(at);
   }
 
   /** As a field of the type datetime-local has it. */
@@ -124,7 +126,11 @@ public final class PageWords {
   }
 
   public String zoneName() {
-    return DateTimeFormatter.ofPattern("z", Locale.ENGLISH).format(LocalTimes.at(now, zone));
+    return zoneName(now);
+  }
+
+  private String zoneName(Instant at) {
+    return DateTimeFormatter.ofPattern("z", Locale.ENGLISH).format(LocalTimes.at(at, zone));
   }
 
   public String ago(Instant at) {

@@ -162,7 +162,7 @@ public final class RunLocks {
   public Answer take(Person person, TakeRequest request) {
     try {
       Decisions.checkClick(request.clickId());
-      LockState state = temporal.lock(request.key());
+      LockState state = named(request.key());
       LockClaim holder =
           state
               .holder()
@@ -183,7 +183,7 @@ public final class RunLocks {
       }
       TakeRecord record =
           new TakeRecord(
-              request.key(),
+              state.key(),
               run,
               holder.run().firstRunId(),
               person,
@@ -196,6 +196,12 @@ public final class RunLocks {
       audit.refused("take", person.name(), request.key(), e);
       throw e;
     }
+  }
+
+  /** The lock with this key, or else the one that is shown by this name. */
+  private LockState named(String name) {
+    LockState state = temporal.lock(name);
+    return state.holder().isPresent() ? state : temporal.lock(RunLock.withoutTarget(name));
   }
 
   private static RunbookException kept(Text why) {

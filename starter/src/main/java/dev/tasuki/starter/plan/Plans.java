@@ -61,7 +61,7 @@ public final class Plans {
                         "eks",
                         target.eks().orElse("")))));
 
-    KnownText known = KnownText.inWords(bindings, language);
+    KnownText known = KnownText.inWords(bindings, language).within(runbook.definition());
     return new PlanAnswer(
         runbook.definition().id(),
         runbook.definition().title(),
@@ -71,7 +71,7 @@ public final class Plans {
         // The targets of a ring may have settings of their own, so nothing is ruled out there.
         PlannedChanges.of(changing, changing.equals(runbook) ? known.decidedBy(bound) : known),
         PlannedSteps.of(runbook, KnownText.withExpressions(bindings, language)),
-        gates.of(runbook, KnownText.inWords(bindings, language)),
+        gates.of(runbook, known),
         open,
         runbook.allSettings(),
         PlannedScripts.of(changing, known));

@@ -1,8 +1,11 @@
 package dev.tasuki.starter.run;
 
+import dev.tasuki.protocol.start.StartRules;
+import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.view.run.RunbookVersion;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.starter.text.MarkdownText;
 import dev.tasuki.values.message.Text;
@@ -37,7 +40,8 @@ final class RunOptions {
         .setTaskQueue(TaskQueues.DEFAULT)
         .setWorkflowIdConflictPolicy(WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_FAIL)
         .setWorkflowIdReusePolicy(WorkflowIdReusePolicy.WORKFLOW_ID_REUSE_POLICY_REJECT_DUPLICATE)
-        .setStaticSummary(Bounded.line(runbook.title() + " · " + start.target().name(), SUMMARY))
+        .setStaticSummary(
+            Bounded.line(Target.after(runbook.title(), start.target().name()), SUMMARY))
         .setWorkflowTaskTimeout(LargeRuns.taskTimeout(runbook))
         .setStaticDetails(details(runbook, start, language))
         .setTypedSearchAttributes(attributes)
@@ -48,17 +52,27 @@ final class RunOptions {
   private static String details(RunbookDefinition runbook, StartRecord start, Locale language) {
     StringBuilder details = new StringBuilder();
     runbook.summary().ifPresent(text -> paragraph(details, MarkdownText.of(text, 2_000)));
-    paragraph(details, label("target", language) + MarkdownText.of(start.target().name(), 200));
+    if (start.target().isPlace()) {
+      paragraph(details, label("target", language) + MarkdownText.of(start.target().name(), 200));
+    }
     paragraph(
         details, label("requester", language) + MarkdownText.of(start.requester().name(), 200));
     paragraph(details, label("mode", language) + start.mode().word());
     if (!start.reason().isEmpty()) {
-      paragraph(details, label("reason", language) + MarkdownText.of(start.reason(), 1_000));
+      boolean scheduled = start.requester().equals(StartRules.scheduler(runbook.id()));
+      paragraph(
+          details,
+          label(scheduled ? "schedule" : "reason", language)
+              + MarkdownText.of(start.reason(), 1_000));
     }
     start
         .bundle()
         .ifPresent(
-            bundle -> paragraph(details, label("bundle", language) + MarkdownText.of(bundle, 200)));
+            bundle ->
+                paragraph(
+                    details,
+                    label("bundle", language)
+                        + MarkdownText.of(RunbookVersion.of(bundle).in(language), 200)));
     start.alert().ifPresent(alert -> alert(details, alert, language));
     return details.toString().strip();
   }

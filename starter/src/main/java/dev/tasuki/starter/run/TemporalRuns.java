@@ -10,6 +10,7 @@ import dev.tasuki.runs.signed.Rerun;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.loop.ItemSelection;
+import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
@@ -232,7 +233,8 @@ public final class TemporalRuns {
   public LockState lock(String key) {
     String id = LockWorkflow.idOf(key);
     try {
-      return query(id, LockWorkflow.STATE, LockState.class, Text.of("no-worker.lock", key));
+      return query(
+          id, LockWorkflow.STATE, LockState.class, Text.of("no-worker.lock", RunLock.shown(key)));
     } catch (RunbookException e) {
       if (e.error() == RunbookError.RUN_UNKNOWN) {
         return LockState.free(key);

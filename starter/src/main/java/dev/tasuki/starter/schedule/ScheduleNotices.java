@@ -103,10 +103,7 @@ public final class ScheduleNotices implements ScheduleLogWorkflow.Steps {
         Text.translated(
             titles.of(schedule.runbook(), Locale.ENGLISH),
             titles.of(schedule.runbook(), Locale.JAPANESE));
-    Text subject =
-        schedule.target().equals(Target.none().name())
-            ? Text.of("scheduled.subject", runbook)
-            : Text.of("scheduled.subject-on", runbook, schedule.target());
+    Text subject = Text.of("scheduled.subject-on", runbook, schedule.target());
     return result.succeeded()
         ? Text.of("scheduled.recovered", subject)
         : Text.of("scheduled.attention", subject, result.inWords().rendered());

@@ -23,11 +23,13 @@ import dev.tasuki.runs.view.parts.ExcludedApprover;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
 import dev.tasuki.slack.run.Mentions;
 import dev.tasuki.slack.run.MessageContext;
+import dev.tasuki.slack.run.RunMessage;
 import dev.tasuki.slack.run.Wait;
 import dev.tasuki.slack.run.WaitMessage;
 import dev.tasuki.starter.console.PageWords;
@@ -49,6 +51,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -181,7 +184,7 @@ final class AskedCardLayoutsTest {
   }
 
   @Test
-  void everyFrontEndShowsEveryChangeByItsTitleWithItsRiskAndItsUndo() {
+  void everyFrontEndShowsEveryChangeByItsNameWithItsRiskAndItsUndo() {
     forUsers(waitingFor("questions", REQUEST), Locale.ENGLISH)
         .forEach(
             (name, shown) ->
@@ -193,7 +196,35 @@ final class AskedCardLayoutsTest {
                         "deletes the node",
                         "irreversible",
                         "No undo. It is gone.")
-                    .doesNotContain("first-id", "second-id", "form-id"));
+                    .contains("(first-id)", "(second-id)")
+                    .doesNotContain("form-id"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"en", "ja"})
+  void noFrontEndNamesATargetThatTheRunDoesNotHave(Locale language) {
+    for (RunView targeted :
+        List.of(
+            waitingFor("questions", REQUEST),
+            waitingFor("forms", FORM),
+            waitingFor("held", HELD))) {
+      SortedMap<String, Object> json = Json.tree(targeted);
+      json.put("target", Target.none());
+      RunView run =
+          Json.convert(json, RunView.class)
+              .withLocks(List.of(new RunLock("none/hosts", true, "", ASKED, Optional.empty(), 0)));
+      Map<String, String> shown = new TreeMap<>(forUsers(run, language));
+      shown.put("run in Slack", Json.write(new RunMessage(language, SLACK.pages()).of(run)));
+      for (OpenApproval request : run.open().approvals()) {
+        shown.put(
+            "request", Json.write(new ApprovalRequestMessage(language, SLACK).of(run, request)));
+      }
+      for (Wait wait : Wait.of(run, Optional.empty())) {
+        shown.put("wait", Json.write(new WaitMessage(language, SLACK).of(run, wait, 0, "")));
+      }
+      shown.forEach(
+          (name, text) -> assertThat(text).as(name).doesNotContain("none", "production", "{0}"));
+    }
   }
 
   @Test

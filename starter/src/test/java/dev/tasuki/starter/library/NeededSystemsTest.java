@@ -7,12 +7,13 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.FilesChecker;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.starter.run.ConfiguredTargets;
-import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.SourceText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,9 +96,11 @@ final class NeededSystemsTest {
       })
   void aRunThatWouldMissASystemMayOnlyDiagnose(String step) throws IOException {
     start(step, Mode.DIAGNOSE);
-    String message = String.valueOf(catchThrowable(() -> start(step, Mode.EXECUTE)).getMessage());
-    assertThat(message).startsWith("nothing was started").endsWith("add one under systems");
-    assertThat(Sentences.in(message, Locale.JAPANESE)).contains("開始していません", "systems に追加");
+    Text message = ((RunbookException) catchThrowable(() -> start(step, Mode.EXECUTE))).text();
+    assertThat(message.english())
+        .startsWith("nothing was started")
+        .endsWith("for runs without a target; add one under systems");
+    assertThat(message.in(Locale.JAPANESE)).contains("開始していません", "systems に追加");
   }
 
   @ParameterizedTest

@@ -68,7 +68,8 @@ final class ClicksIT {
     String command =
         "start node-replace node=%s target=%s patience=5s steady=5s mode=execute"
             .formatted(recovery.node(), sandbox.clusterName());
-    slack.command(hanako, command);
+    // The confirmation of another plan is answered with the right one.
+    slack.command(hanako, command + " confirm:0:");
     slack.command(hanako, command + " " + confirmation(slack, hanako) + sandbox.clusterName());
     String run = started(slack, hanako);
     recovery.awaitApprovalRequest(run);

@@ -13,6 +13,7 @@ import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.loop.ItemSelection;
+import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.handler.InWorkflow;
 import dev.tasuki.workflows.interpreter.Interpreter;
@@ -387,7 +388,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
           Workflow.newUntypedExternalWorkflowStub(LockWorkflow.idOf(key))
               .signal(LockWorkflow.REQUEST, lock.requestOf(fine.reference()));
         } catch (SignalExternalWorkflowException | ApplicationFailure e) {
-          fine.interpreter().note(Text.of("lock.gone-at-release", key));
+          fine.interpreter().note(Text.of("lock.gone-at-release", RunLock.shown(key)));
         }
       }
       case Started.Refused _ -> {}

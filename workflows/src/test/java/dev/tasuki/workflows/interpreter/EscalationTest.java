@@ -210,6 +210,26 @@ final class EscalationTest {
   }
 
   @Test
+  void withoutATargetTheRunbookIsTypedAndProgramsMayStillSendNone() {
+    for (String name : List.of("node-replace", "none")) {
+      World world = World.withoutTarget(gated(action("wipe", "wipe"))).go();
+      assertThat(question(world).confirm()).isEqualTo("node-replace");
+      world.refused(typed(world, ""), RunbookError.CONFIRMATION_MISSING);
+      world.send(typed(world, name)).hasRan("wipe");
+    }
+  }
+
+  @Test
+  void anAbortedRunNoLongerSaysThatItWaits() {
+    World world = World.of(gated(action("wipe", "wipe"))).go();
+    assertThat(world.view().steps()).anyMatch(step -> step.detail().startsWith("waits"));
+
+    assertThat(world.abort("", false).view().steps())
+        .noneMatch(step -> step.detail().startsWith("waits"))
+        .anyMatch(step -> step.detail().equals("was stopped while it waited"));
+  }
+
+  @Test
   void aDenialNeedsNothingTyped() {
     World.of(gated(action("wipe", "wipe"))).go().deny(World.HANAKO).hasRan().ended(RunState.DENIED);
   }

@@ -36,8 +36,25 @@ final class Rebuilt {
       SortedMap<String, Object> parameters,
       Optional<AlertOrigin> alert,
       Optional<Occasion> occasion) {
+    this(
+        runbook,
+        new Target("prod-a", "cluster", "prod", "eu-west-1", "production", "@sre"),
+        requester,
+        mode,
+        parameters,
+        alert,
+        occasion);
+  }
+
+  Rebuilt(
+      PinnedRunbook runbook,
+      Target target,
+      Person requester,
+      Mode mode,
+      SortedMap<String, Object> parameters,
+      Optional<AlertOrigin> alert,
+      Optional<Occasion> occasion) {
     this.runbook = runbook;
-    Target target = new Target("prod-a", "cluster", "prod", "eu-west-1", "production", "@sre");
     this.start =
         Signed.unsigned(
             new StartRecord(

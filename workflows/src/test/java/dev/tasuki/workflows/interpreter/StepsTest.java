@@ -293,7 +293,7 @@ final class StepsTest {
         RunMarkdown.of(
             World.of(action("a", "cordon"), gated(action("drain", "drain"))).go().view());
     assertThat(waiting)
-        .contains("Changed so far:", "- Run cordon\\: n1 · can be undone", "Replace it?")
+        .contains("Changed so far:", "- Run cordon \\(a\\)\\: n1 · can be undone", "Replace it?")
         .contains("tasuki approve " + World.ID + " drain", "@sre or @dba");
     String held =
         RunMarkdown.of(

@@ -10,6 +10,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.protocol.lock.LockUpdate;
 import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.Reply;
@@ -101,6 +102,18 @@ final class World extends Seen<World> {
         new Rebuilt(
             SampleRunbooks.of(steps),
             new Person("schedule:node-replace", List.of()),
+            Mode.EXECUTE,
+            new TreeMap<>(),
+            Optional.empty(),
+            Optional.empty()));
+  }
+
+  static World withoutTarget(Step... steps) {
+    return new World(
+        new Rebuilt(
+            SampleRunbooks.of(steps),
+            Target.none(),
+            REQUESTER,
             Mode.EXECUTE,
             new TreeMap<>(),
             Optional.empty(),

@@ -52,7 +52,9 @@ public final class IntegrationsReader {
 
   public static Integration integration(String name, Binder in) {
     in.yaml().require("source");
-    List<String> targets = in.requiredValues("targets", ValueForms.declared(Kind.TARGET));
+    List<String> targets =
+        in.requiredValues(
+            "targets", ValueForms.declared(Kind.TARGET), Text.of("name.no-targets.hint"));
     String source = word(in, "source", AlertSettings.SOURCES).orElse("");
     AlertSettings settings = settings(source, in);
     boolean signedOnly = source.equals("sns") || (settings.hmac().isPresent() && !in.has("tokens"));

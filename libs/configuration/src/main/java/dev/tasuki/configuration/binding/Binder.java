@@ -167,6 +167,12 @@ public final class Binder {
     return values(key, form);
   }
 
+  /** The same, with a hint for whoever has left the key out. */
+  public <T> List<T> requiredValues(String key, ValueForm<T> form, Text hint) {
+    yaml.require(key, Optional.of(hint));
+    return values(key, form);
+  }
+
   public List<String> texts(String key) {
     return yaml.texts(key).stream().map(Scalar::text).toList();
   }

@@ -94,6 +94,10 @@ public final class CrossReferences {
                 RunbookError.CONFIGURATION_INVALID,
                 use.scalar().place(),
                 Text.of("name.undeclared", name, use.kind().noun()));
+        if (use.kind() == Kind.TARGET && name.equals("none")) {
+          problems.add(problem.withHint(Text.of("name.no-target.hint")));
+          continue;
+        }
         problems.add(
             NearestName.hint(name, names, Text.of("known.names"))
                 .map(problem::withHint)

@@ -81,7 +81,8 @@ public final class ApiReader {
         MembersReader.tokens(ApiSettings.CLIENT + name, in),
         in.optional("oidc", ApiReader::claims),
         in.requiredValues("runbooks", Binder.name(Text.of("noun.runbook"))),
-        in.requiredValues("targets", ValueForms.declared(Kind.TARGET)),
+        in.requiredValues(
+            "targets", ValueForms.declared(Kind.TARGET), Text.of("name.no-targets.hint")),
         in.requiredValues(
             "modes", ValueForms.oneOf(MODES, Text.of("noun.mode"), Text.of("known.modes"))),
         in.optional("callback", ApiReader::callback),

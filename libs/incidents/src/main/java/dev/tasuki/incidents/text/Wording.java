@@ -29,7 +29,7 @@ public final class Wording {
   private static final DateTimeFormatter MOMENT =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm z", Locale.ENGLISH);
   private static final DateTimeFormatter IN_LOG =
-      DateTimeFormatter.ofPattern("MM-dd HH:mm:ss", Locale.ENGLISH);
+      DateTimeFormatter.ofPattern("MM-dd HH:mm:ss z", Locale.ENGLISH);
   private static final DateTimeFormatter SHORT =
       DateTimeFormatter.ofPattern("MM-dd HH:mm", Locale.ENGLISH);
 

@@ -96,7 +96,7 @@ class IncidentTextTest {
     SimulatedNight night = SimulatedNight.whole();
     assertThat(IncidentSummary.of(night.view(), minute(700), Locale.ENGLISH, TOKYO).plain())
         .contains(
-            "11-22 02:22:00 ben set the severity to SEV1: every payment fails (#7)",
+            "11-22 02:22:00 JST ben set the severity to SEV1: every payment fails (#7)",
             "revision 41 (#13)",
             "Scope: All payments");
     IntStream.range(0, 100).forEach(i -> night.at(601, Kind.FACT, "ben", "", "sign " + i));

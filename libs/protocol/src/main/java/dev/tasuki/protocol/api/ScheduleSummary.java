@@ -51,7 +51,7 @@ public record ScheduleSummary(
 
   /** Its runbook, and its target if it has one. */
   public String subject() {
-    return target.equals(Target.none().name()) ? runbook : runbook + " · " + target;
+    return Target.after(runbook, target);
   }
 
   /** A time in the zone of the schedule, with the name of that zone. */

@@ -39,7 +39,7 @@ public record ConfigurationHealth(LiveSettings live) {
           Diagnosis.degraded(
               PART,
               "changes to %s are not in force".formatted(String.join(", ", state.needsRestart())),
-              "restart this process"));
+              "restart this process; \"tasuki server\" does so by itself"));
     }
     Instant now = Instant.now();
     for (OnCallSchedule schedule : live.people().duty().values()) {

@@ -75,7 +75,8 @@ public final class PlannedChanges {
                   StepHeading.untitled(
                       action.kind(), action.action(), action.name(), known.language()));
     }
-    return written.orElseGet(() -> StepHeading.untitled(step.kind(), "", known.language()));
+    return written.orElseGet(
+        () -> StepHeading.untitled(step.kind(), "", step.name(), known.language()));
   }
 
   private List<String> undoTitles(PlacedStep placed, Step.Action action, ActionFacts facts) {

@@ -66,7 +66,7 @@ public record FindingCard(
         first
             .map(it -> it.summary().in(language))
             .or(() -> run.start().origin().map(FixOrigin::finding))
-            .orElse(result);
+            .orElse(foundNothing(run) ? Text.of("view.finding.nothing").in(language) : result);
     String recovery =
         run.results()
             .finding()
@@ -126,6 +126,10 @@ public record FindingCard(
         && run.leftOpen().isEmpty()
         && (run.state() == RunState.HANDED_OVER
             || (run.start().mode() == Mode.DIAGNOSE && run.state() == RunState.DONE));
+  }
+
+  private static boolean foundNothing(RunView run) {
+    return tellsResult(run) && run.result().equals(Text.of("ending.all-done"));
   }
 
   private static <T> Stream<T> all(RunView run, Function<RunFinding, List<T>> part) {

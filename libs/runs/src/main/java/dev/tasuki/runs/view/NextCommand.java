@@ -144,7 +144,7 @@ final class NextCommand {
    * needs {@code --undo} or {@code --leave}; {@code done} needs proof of manual work.
    */
   static List<String> way(RunView view, HeldStep held, String way) {
-    String start = COMMAND + way + " " + shortId(view) + " " + held.path();
+    String start = COMMAND + way + " " + shortId(view) + " " + HeldItem.inCommand(view, held);
     return switch (way) {
       case "retry" ->
           held.changeable().isEmpty()

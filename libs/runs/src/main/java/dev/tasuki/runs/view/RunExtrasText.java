@@ -52,7 +52,10 @@ final class RunExtrasText {
     TextColumns locks = new TextColumns();
     view.open()
         .locks()
-        .forEach(lock -> locks.row(Cell.of(TerminalText.line(lock.key())), Cell.of(state(lock))));
+        .forEach(
+            lock ->
+                locks.row(
+                    Cell.of(TerminalText.line(RunLock.shown(lock.key()))), Cell.of(state(lock))));
     section(lines, "view.locks", locks);
     TextColumns evidence = new TextColumns();
     view.results()

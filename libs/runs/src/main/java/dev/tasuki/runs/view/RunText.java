@@ -10,6 +10,7 @@ import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.runs.view.run.ChangeLine;
 import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.runs.view.run.RunFailure;
+import dev.tasuki.runs.view.run.RunbookVersion;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,9 +36,10 @@ public final class RunText {
    */
   private static final int LONGEST_NOW = 1500;
 
-  private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
+  private static final DateTimeFormatter CLOCK =
+      DateTimeFormatter.ofPattern("HH:mm:ss z", Locale.ENGLISH);
   private static final DateTimeFormatter DAY_AND_CLOCK =
-      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss z", Locale.ENGLISH);
 
   private final Style style;
   private final Locale language;
@@ -147,7 +149,9 @@ public final class RunText {
   private List<String> head(RunView view, RunCard card) {
     String state = card.status().words();
     String times =
-        Text.of("view.started", DAY_AND_CLOCK.format(view.start().at().atZone(style.zone())))
+        Text.of(
+                    "view.started",
+                    DAY_AND_CLOCK.format(LocalTimes.at(view.start().at(), style.zone())))
                 .in(language)
             + view.progress()
                 .ended()
@@ -180,7 +184,12 @@ public final class RunText {
     view.start()
         .bundle()
         .ifPresent(
-            bundle -> lines.add(Text.of("view.bundle", TerminalText.line(bundle)).in(language)));
+            bundle ->
+                lines.add(
+                    Text.of(
+                            "view.bundle",
+                            TerminalText.line(RunbookVersion.of(bundle).in(language)))
+                        .in(language)));
     return lines;
   }
 
@@ -282,7 +291,7 @@ public final class RunText {
         at.atZone(style.zone())
             .toLocalDate()
             .equals(view.start().at().atZone(style.zone()).toLocalDate());
-    return (sameDay ? CLOCK : DAY_AND_CLOCK).format(at.atZone(style.zone()));
+    return (sameDay ? CLOCK : DAY_AND_CLOCK).format(LocalTimes.at(at, style.zone()));
   }
 
   private static TerminalColour ink(RunCard card) {

@@ -248,6 +248,9 @@ public record RunView(
    * An agent's reason never passes as a member's.
    */
   public String reasonForExecution() {
+    if (reasonIsSchedule() && !reasonNamesRun()) {
+      return start.requester().name();
+    }
     return start
         .alert()
         .map(AlertOrigin::name)
@@ -257,6 +260,11 @@ public record RunView(
   /** Whether its reason only names the run that started this one. */
   public boolean reasonNamesRun() {
     return id.split(":", -1).length > PARTS_OF_AN_ID || RUN_ID.matcher(start.reason()).matches();
+  }
+
+  /** Whether a schedule has started it, whose cron expression then stands as its reason. */
+  public boolean reasonIsSchedule() {
+    return start.requester().name().startsWith("schedule:") && start.origin().isEmpty();
   }
 
   /** The first loop item with this name or path that has not begun. */

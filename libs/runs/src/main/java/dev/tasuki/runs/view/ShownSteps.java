@@ -1,6 +1,7 @@
 package dev.tasuki.runs.view;
 
 import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
@@ -12,11 +13,13 @@ import java.util.function.UnaryOperator;
 /** Chooses and names the steps that responders see, in every front end. */
 public final class ShownSteps {
   private final StepTitles titles;
+  private final List<String> held;
   private final Locale language;
   private final UnaryOperator<String> times;
 
   private ShownSteps(RunView run, Locale language, UnaryOperator<String> times) {
     this.titles = StepTitles.of(run);
+    this.held = run.open().held().stream().map(HeldStep::path).toList();
     this.language = language;
     this.times = times;
   }
@@ -73,11 +76,7 @@ public final class ShownSteps {
         end++;
       }
       List<StepView> inside = steps.subList(at + 1, end);
-      Optional<StepHeading> heading =
-          heading(
-              isIncompleteItem(step, inside) ? step.withState(StepState.FAILED) : step,
-              inside,
-              depth);
+      Optional<StepHeading> heading = heading(asItStands(step, inside), inside, depth);
       heading.ifPresent(shown::add);
       if (heading.isEmpty() || !standsFor(step, inside)) {
         shown.addAll(siblings(inside, heading.isPresent() ? depth + 1 : depth));
@@ -113,6 +112,26 @@ public final class ShownSteps {
             .map(first -> Text.of("view.steps.from", StepHeading.text(first, language)))
             .map(text -> new StepHeading(step, depth, text.in(language)))
             .orElse(named));
+  }
+
+  private StepView asItStands(StepView step, List<StepView> inside) {
+    if (isIncompleteItem(step, inside)) {
+      return step.withState(StepState.FAILED);
+    }
+    return isHeldUp(step, inside) ? step.withState(StepState.HELD) : step;
+  }
+
+  /** A group does not work while one of its steps waits for a responder and no other is running. */
+  private boolean isHeldUp(StepView step, List<StepView> inside) {
+    return step.state() == StepState.RUNNING
+        && inside.stream().anyMatch(this::isHeld)
+        && inside.stream()
+            .filter(it -> !it.action().isEmpty() || it.kind().equals("run"))
+            .noneMatch(it -> it.state() == StepState.RUNNING);
+  }
+
+  private boolean isHeld(StepView step) {
+    return held.contains(step.path());
   }
 
   /** A host whose script has failed, or whose step a responder has skipped, gets no green tick. */

@@ -1,10 +1,11 @@
 package dev.tasuki.runs.view;
 
-import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Text;
 import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * A step as responders are told of it.
@@ -13,6 +14,13 @@ import java.util.Locale;
  * @param text its title; else what its action does, or what it reports
  */
 public record StepHeading(StepView step, int depth, String text) {
+  /** Groups are left out, since most of them are made by the language and not by an author. */
+  private static final Set<String> KINDS_WITH_IDS =
+      Set.of("ask", "assert", "foreach", "run", "wait");
+
+  private static final Pattern GENERATED_ID =
+      Pattern.compile("(?:action|ask|assert|foreach|run|wait)-\\d+|");
+
   /** A step without a title has its path there, and after it what it works on. */
   public static boolean isTitled(StepView step) {
     return !step.title().isEmpty() && !(step.title() + " ").startsWith(step.path() + " ");
@@ -43,13 +51,21 @@ public record StepHeading(StepView step, int depth, String text) {
         + (subject.isEmpty() ? "" : ": " + subject);
   }
 
-  /**
-   * All scripts share two actions, so the id that its author gave a script tells it from the
-   * others.
-   */
+  /** Whether a title has this name as a whole word. */
+  public static boolean mentions(String title, String name) {
+    return title.contains(name)
+        && Pattern.compile("(?<![\\w-])" + Pattern.quote(name) + "(?![\\w-])")
+            .matcher(title)
+            .find();
+  }
+
+  /** What a step does, and the id that its author gave it, unless those words have it already. */
   public static String untitled(String kind, String action, String path, Locale language) {
     String id = path.substring(path.lastIndexOf('/') + 1);
-    boolean named = ScriptRules.applyTo(action) && !id.matches("action-\\d+");
+    boolean named =
+        (!action.isEmpty() || KINDS_WITH_IDS.contains(kind))
+            && !GENERATED_ID.matcher(id).matches()
+            && !mentions(untitled(kind, action, Locale.ENGLISH).toLowerCase(Locale.ROOT), id);
     return untitled(kind, action, language) + (named ? " (" + TerminalText.line(id) + ")" : "");
   }
 

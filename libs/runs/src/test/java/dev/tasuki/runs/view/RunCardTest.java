@@ -83,7 +83,8 @@ class RunCardTest {
 
     assertThat(english.result())
         .isEqualTo(
-            "Restart the pods: api: its last attempt was lost Left as is: Restart the pods: api");
+            "Restart the pods (rollBack): api: its last attempt was lost"
+                + " Left as is: Restart the pods (rollBack): api");
     assertThat(english.wrong(RunCard.Source.RESULT)).isEmpty();
     assertThat(english.changes().getFirst().remarks())
         .containsExactly("not undone", "approved by aiko");

@@ -151,7 +151,7 @@ class RunTextTest {
     json.put("bundle", "3f2a9c1@0123456789ab by reviewer-1");
     assertThat(english(ZoneOffset.UTC).render(Json.convert(json, RunView.class), NOW).lines())
         .element(2)
-        .isEqualTo("runbooks in force at its start: 3f2a9c1@0123456789ab by reviewer-1");
+        .isEqualTo("runbook version: bundle 3f2a9c1@0123456789ab, signed by reviewer-1");
   }
 
   @Test
@@ -165,8 +165,10 @@ class RunTextTest {
             new GivenAnswer("pick", 1, GivenAnswer.ANSWER, "taro", START, "", fields, true)));
     RunView view = Json.convert(json, RunView.class);
     assertThat(english(ZoneOffset.UTC).render(view, NOW).lines())
-        .anyMatch(line -> line.matches(" +03:00:00 +replace +approved by hanako +決済障害の.?\\[1m切り分け"))
-        .anyMatch(line -> line.matches(" +03:00:00 +pick +answered by taro +nodes=.*n1.*, zone=a"));
+        .anyMatch(
+            line -> line.matches(" +03:00:00 UTC +replace +approved by hanako +決済障害の.?\\[1m切り分け"))
+        .anyMatch(
+            line -> line.matches(" +03:00:00 UTC +pick +answered by taro +nodes=.*n1.*, zone=a"));
   }
 
   @ParameterizedTest

@@ -44,7 +44,7 @@ public final class WaitMessage {
         Text.of(
                 "chat.wait." + kind(wait),
                 SlackText.line(view.title(), LONGEST),
-                SlackText.line(view.target().name() + " · " + view.target().environment(), LONGEST))
+                SlackText.line(view.target().withEnvironment(), LONGEST))
             .in(language);
     if (reminder > 0) {
       wait.since()

@@ -108,6 +108,7 @@ final class Bundles {
           "script-shell",
           "ssh",
           "standing",
+          "targets",
           "updaters",
           "temporal",
           "effects",

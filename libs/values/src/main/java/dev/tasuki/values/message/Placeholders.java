@@ -16,12 +16,15 @@ import java.util.regex.Pattern;
  *   <li>{@code {+0}} is a text itself, which loses the spaces around it if it is Japanese.
  *   <li>{@code {0,number}} is an integer, with commas between its thousands.
  *   <li>{@code {0,choice,1#one pod|1<{0} pods}} depends on an integer; see {@link ChoiceFormat}.
+ *   <li>{@code {0,select,none#nowhere|on {0}}} is its first part if the argument is that word.
  * </ul>
  */
 final class Placeholders {
 
   private static final Pattern CHOICE =
       Pattern.compile("\\{([0-9]),choice,((?:[^{}]|\\{[^{}]*})*)}");
+  private static final Pattern SELECT =
+      Pattern.compile("\\{([0-9]),select,([a-z]+)#([^|]*)\\|((?:[^{}]|\\{[^{}]*})*)}");
   private static final Pattern INTEGER = Pattern.compile("-?[0-9]{1,19}");
   private static final Pattern THOUSANDS = Pattern.compile("(?<=[0-9])(?=(?:[0-9]{3})+$)");
 
@@ -31,6 +34,9 @@ final class Placeholders {
   static Optional<String> fill(String sentence, List<String> arguments) {
     if (sentence.contains(",choice,")) {
       return chosen(sentence, arguments).flatMap(chosen -> fill(chosen, arguments));
+    }
+    if (sentence.contains(",select,")) {
+      return selected(sentence, arguments).flatMap(selected -> fill(selected, arguments));
     }
     for (Hole hole : holes(sentence)) {
       if (hole.argument() >= arguments.size()) {
@@ -76,6 +82,17 @@ final class Placeholders {
     ChoiceFormat options = new ChoiceFormat(choice.group(2).replace("'", "''"));
     String option = options.format(Double.parseDouble(arguments.get(index)));
     return Optional.of(choice.replaceFirst(Matcher.quoteReplacement(option)));
+  }
+
+  /** The sentence with its first selection made. */
+  private static Optional<String> selected(String sentence, List<String> arguments) {
+    Matcher select = SELECT.matcher(sentence);
+    int index = select.find() ? Integer.parseInt(select.group(1)) : arguments.size();
+    if (index >= arguments.size()) {
+      return Optional.empty();
+    }
+    String part = select.group(arguments.get(index).equals(select.group(2)) ? 3 : 4);
+    return Optional.of(select.replaceFirst(Matcher.quoteReplacement(part)));
   }
 
   private record Hole(int start, int end, int argument, boolean isText, boolean isNumber) {}

@@ -85,16 +85,22 @@ public final class MappingReader {
 
   /** The value of a key that must be there. */
   public Optional<YamlNode> require(String key) {
+    return require(key, Optional.empty());
+  }
+
+  /** The same, with a hint for whoever has left it out. */
+  public Optional<YamlNode> require(String key, Optional<Text> hint) {
     Optional<YamlNode> value = find(key);
     if (value.isEmpty()) {
       boolean written = mapping.entry(key).isPresent();
-      problems.add(
+      Problem missing =
           Problem.error(
               RunbookError.KEY_MISSING,
               keyPlace(key),
               written
                   ? Text.of("key.empty", Text.of("subject.quoted", key), what)
-                  : Text.of("key.missing", what, key)));
+                  : Text.of("key.missing", what, key));
+      problems.add(hint.map(missing::withHint).orElse(missing));
     }
     return value;
   }

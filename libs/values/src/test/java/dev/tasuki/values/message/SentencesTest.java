@@ -27,7 +27,7 @@ class SentencesTest {
     String about = ": 交換しますか？ (ノードの交換, prod-a, run r:1)";
     assertThat(ja("Nobody answers" + about)).startsWith("応答がありません: 交換しますか？").endsWith("実行 r:1)");
     assertThat(ja("Begun without an approval" + about)).startsWith("承認なしで開始しました");
-    assertThat(ja("Break-glass by ken" + about)).startsWith("ken がブレークグラスを使いました");
+    assertThat(ja("Break-glass by ken" + about)).startsWith("ken が緊急承認しました");
   }
 
   @Test

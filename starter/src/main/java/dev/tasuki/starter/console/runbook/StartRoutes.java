@@ -147,7 +147,10 @@ final class StartRoutes {
         new RunbookScreen(
             runbook,
             startable.risk(),
-            FlowNode.of(PlannedSteps.of(pinned, KnownText.beforeAnyStart(words.language()))),
+            FlowNode.of(
+                PlannedSteps.of(
+                    pinned,
+                    KnownText.beforeAnyStart(words.language()).within(pinned.definition()))),
             form));
   }
 

@@ -7,6 +7,7 @@ import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.namespace.IncidentClient;
@@ -168,7 +169,7 @@ public record ListedRun(WorkflowExecutionMetadata run) {
         requester(),
         started(),
         Optional.ofNullable(run.getCloseTime()),
-        lock.map(key -> "waits for the lock " + key)
+        lock.map(key -> "waits for the lock " + RunLock.shown(key))
             .or(
                 () ->
                     waitsFor
@@ -263,8 +264,8 @@ public record ListedRun(WorkflowExecutionMetadata run) {
   private static String now(String state) {
     return switch (state) {
       case "running" -> "works on its steps";
-      case "waiting" -> "waits for an answer of a person";
-      case "held" -> "is held and waits for a person's order";
+      case "waiting" -> "waits for an approval or for an answer to a form";
+      case "held" -> "is held until a responder decides";
       case "paused" -> "is paused until a person resumes it";
       case "undoing" -> "undoes what it changed";
 

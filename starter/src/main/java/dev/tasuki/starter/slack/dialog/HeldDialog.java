@@ -3,6 +3,7 @@ package dev.tasuki.starter.slack.dialog;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.command.UserCommand;
+import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunView;
@@ -157,8 +158,7 @@ record HeldDialog(RunService service) {
 
   /** Which run a form is about, above a line of markup. */
   static Block about(PersonRequest visit, RunView view, String markup) {
-    String run =
-        String.join(" · ", view.title(), view.target().name(), view.target().environment());
+    String run = Target.after(view.title(), view.target().withEnvironment());
     return Block.Section.of(
         DrillMark.on("*" + SlackText.line(run, 300) + "*\n" + markup, view, visit.language()));
   }

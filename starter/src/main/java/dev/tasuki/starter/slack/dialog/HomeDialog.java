@@ -8,12 +8,14 @@ import dev.tasuki.protocol.api.LockSummary;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.policy.Quorum;
+import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.Stopped;
+import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.runs.view.run.RunStatus;
 import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.slack.blockkit.Block;
@@ -109,7 +111,7 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
     List<Block> rows = new ArrayList<>();
     RunLocks.Page found = service.locks(visit.person(), page.number(), ListPage.ROWS);
     for (LockSummary lock : found.locks()) {
-      String key = SlackText.code(lock.key(), 200);
+      String key = SlackText.code(RunLock.shown(lock.key()), 200);
       String queue = Integer.toString(lock.queue().size());
       rows.add(
           lock.holder()
@@ -238,7 +240,8 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
                         "dialog.home.held",
                         SlackText.line(
                             StepTitles.of(view).in(held.whyText()).in(visit.language()), 200))));
-    String title = "*" + SlackText.line(view.title() + " · " + view.target().name(), 200) + "*\n";
+    String title =
+        "*" + SlackText.line(Target.after(view.title(), view.target().name()), 200) + "*\n";
     String lines = String.join("\n", Lines.first(needs, MOST_NEEDS, visit.language()));
     return Optional.of(needs.isEmpty() ? List.of() : List.of(row(visit, view.id(), title + lines)));
   }

@@ -25,7 +25,6 @@ import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.plan.Plans;
 import dev.tasuki.starter.text.ParameterText;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -84,28 +83,30 @@ record StartDialog(
                 .map(given -> given.isOf(plan) ? "dialog.plan.mistyped" : "dialog.plan.other")
                 .orElse("dialog.plan.first")));
     lines.addAll(words(visit, plan, request));
-    String again =
-        SlackText.code(
-            SlackApp.COMMAND + " " + typed.text() + " " + Confirmation.asked(plan), 2_800);
-    lines.add(
-        Plans.needsTypedTarget(plan)
-            ? visit.text(
-                "dialog.plan.confirm.name",
-                visit.text("dialog.kind." + plan.target().kind()),
-                again)
-            : visit.text("dialog.plan.confirm.yes", again));
     String value = Json.write(asked);
+    boolean fitsButton = value.length() <= Block.Button.LONGEST_VALUE;
+    // Whoever has typed a confirmation is told how to correct it.
+    if (!fitsButton || typed.confirmation().isPresent()) {
+      lines.add(howToConfirm(visit, typed.text(), plan));
+    }
     return SlackReply.Said.of(
         lines,
-        value.length() > Block.Button.LONGEST_VALUE
-            ? List.of()
-            : List.of(
+        fitsButton
+            ? List.of(
                 new Block.Actions(
                     PLAN,
                     List.of(
-                        Block.Button.of(
-                                Text.of("chat.button.start").in(visit.language()), PLAN, value)
-                            .primary()))));
+                        Block.Button.of(visit.text("chat.button.start"), PLAN, value).primary())))
+            : List.of());
+  }
+
+  private static String howToConfirm(PersonRequest visit, String command, PlanAnswer plan) {
+    String again =
+        SlackText.code(SlackApp.COMMAND + " " + command + " " + Confirmation.asked(plan), 2_800);
+    return Plans.needsTypedTarget(plan)
+        ? visit.text(
+            "dialog.plan.confirm.name", visit.text("dialog.kind." + plan.target().kind()), again)
+        : visit.text("dialog.plan.confirm.yes", again);
   }
 
   SlackReply filledIn(PersonRequest visit) {

@@ -5,6 +5,7 @@ import dev.tasuki.protocol.api.FreezeView;
 import dev.tasuki.protocol.api.ReadinessReport;
 import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.protocol.api.SwitchesAnswer;
+import dev.tasuki.record.Target;
 import dev.tasuki.runs.breaker.Breaker;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.starter.console.alert.AlertsPage;
@@ -68,7 +69,10 @@ public final class StatusLines {
             .in(language));
     report
         .findings()
-        .forEach(found -> lines.add(row(found.runbook(), said(found.target()), said(found.why()))));
+        .forEach(
+            found ->
+                lines.add(
+                    row(found.runbook(), said(Target.shown(found.target())), said(found.why()))));
     return lines;
   }
 
@@ -87,7 +91,7 @@ public final class StatusLines {
   private String breaker(Breaker breaker) {
     return row(
         breaker.runbook(),
-        said(breaker.target()),
+        said(Target.shown(breaker.target())),
         breaker.until().map(this::until).orElse(""),
         Text.of("web.status.breaker." + breaker.cause(), breaker.count()).in(language));
   }
@@ -114,7 +118,7 @@ public final class StatusLines {
         what.alert().isEmpty() ? what.integration() : what.alert(),
         Text.of(AlertsPage.outcomeKey(entry)).in(language),
         said(what.runbook()),
-        said(what.target()),
+        said(Target.shown(what.target())),
         SlackText.date(entry.last()),
         entry.count() > 1 ? Text.of("web.alerts.times", entry.count()).in(language) : "",
         what.outcome().equals("unmatched")

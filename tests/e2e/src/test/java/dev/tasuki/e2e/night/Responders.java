@@ -125,7 +125,7 @@ final class Responders {
   /** Starts a runbook in the channel, which makes it a run of the incident. */
   String start(String person, String line) throws InterruptedException {
     in(person).command("start " + line + " target=prod-a mode=execute");
-    in(person).click(in(person).awaitTold("confirm:"), "tasuki.plan");
+    in(person).click(in(person).awaitTold("Nothing was started yet"), "tasuki.plan");
     in(person).awaitWindow("This is production");
     in(person).fill("name", "prod-a");
     String told = submit(person);

@@ -35,6 +35,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The interpreter's shared context: the run's definition, its memory and the pending orders. */
 public final class Run extends Outbox {
@@ -364,7 +365,7 @@ public final class Run extends Outbox {
     if (!step.over()) {
       boolean entered = step.phase() instanceof StepPhase.Inside;
       leaveInside(node);
-      settle(node, left(node, step, entered), step.detail().isEmpty() ? plan(node) : step.detail());
+      settle(node, left(node, step, entered), lastWords(node, step.detail()));
     }
   }
 
@@ -386,6 +387,18 @@ public final class Run extends Outbox {
             ? step.mayHaveChanged()
             : step.tries.began();
     return acted || step.state() == StepState.HELD ? StepState.FAILED : StepState.NOT_RUN;
+  }
+
+  /** A step that is abandoned no longer waits for anything. */
+  private static Text lastWords(Node node, Text detail) {
+    boolean waited =
+        Stream.of("run.waits", "run.lock", "run.asks", "form.waiting", "turn.unknown-outcome")
+                .anyMatch(key -> detail.argumentOf(key, 0).isPresent())
+            || List.of(Text.of("turn.other-items"), Text.of("run.preparing")).contains(detail);
+    if (waited) {
+      return Text.of("run.stopped-waiting");
+    }
+    return detail.isEmpty() ? plan(node) : detail;
   }
 
   private static Text plan(Node node) {

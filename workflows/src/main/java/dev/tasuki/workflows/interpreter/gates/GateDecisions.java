@@ -101,7 +101,12 @@ final class GateDecisions {
           RunbookError.ALREADY_DECIDED, Text.of("refused.twice", person.name()));
     }
     String toType = toType(run, run.tree.node(path), gate);
-    if (decision.verdict() == Verdict.APPROVE && !decision.confirmation().equals(toType)) {
+    // Programs may still send "none" for a run without a target.
+    boolean confirmed =
+        decision.confirmation().equals(toType)
+            || (!toType.isEmpty()
+                && decision.confirmation().equals(run.target(run.tree.node(path)).name()));
+    if (decision.verdict() == Verdict.APPROVE && !confirmed) {
       String typed = Run.cut(decision.confirmation(), 100);
       throw new RunbookException(
           RunbookError.CONFIRMATION_MISSING,
@@ -116,7 +121,13 @@ final class GateDecisions {
 
   /** What an approver must type: the target's name for an irreversible change, otherwise empty. */
   static String toType(Run run, Node node, GateMemory gate) {
-    return gate.risk.equals(Risk.IRREVERSIBLE.word()) ? run.target(node).name() : "";
+    if (!gate.risk.equals(Risk.IRREVERSIBLE.word())) {
+      return "";
+    }
+    return !run.target(node).isPlace()
+            && run.memory.follows(RuleChange.RUNBOOK_IS_TYPED_WITHOUT_A_TARGET)
+        ? run.runbook.definition().id()
+        : run.target(node).name();
   }
 
   private RunbookException changed(DecisionRecord decision, GateMemory gate) {

@@ -9,6 +9,7 @@ import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.TakeRecord;
+import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Receivers;
@@ -161,8 +162,8 @@ public final class Locks {
   private static Text withPlace(String key, LockMemory lock) {
     Text holder = lock.holder.map(Text::literal).orElse(Text.of("lock.no-holder"));
     return lock.place == 0
-        ? Text.literal(key)
-        : Text.of("lock.queue-position", key, lock.place, holder);
+        ? Text.literal(RunLock.shown(key))
+        : Text.of("lock.queue-position", RunLock.shown(key), lock.place, holder);
   }
 
   /** Handles an update from a lock's workflow. */
@@ -196,7 +197,7 @@ public final class Locks {
             .filter(step -> step.phase() instanceof StepPhase.Locking)
             .forEach(step -> step.say(waiting()));
       }
-      case FULL -> late(update.key(), Text.of("lock.queue-full", update.key()));
+      case FULL -> late(update.key(), Text.of("lock.queue-full", RunLock.shown(update.key())));
     }
   }
 
@@ -247,7 +248,7 @@ public final class Locks {
   }
 
   private void late(String key) {
-    late(key, Text.of("run.lock.long", key, ValueText.of(LONGEST)));
+    late(key, Text.of("run.lock.long", RunLock.shown(key), ValueText.of(LONGEST)));
   }
 
   /** The request may have arrived although its call failed, and a change may rely on the lock. */
@@ -258,7 +259,7 @@ public final class Locks {
         && run.memory.follows(RuleChange.GRANTED_LOCK_SURVIVES_ITS_REQUEST)) {
       return;
     }
-    late(key, Text.of("lock.request-failed", key, failure.message()));
+    late(key, Text.of("lock.request-failed", RunLock.shown(key), failure.message()));
   }
 
   void forget(String key) {

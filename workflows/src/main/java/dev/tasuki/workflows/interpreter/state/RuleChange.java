@@ -125,6 +125,8 @@ public enum RuleChange {
   LONG_LOOPS_ARE_FOLDED(10),
   /** The calls of many loop items share activities, and leave long scripts out. */
   ITEMS_SHARE_CALLS(10),
+  /** Before, approvers of an irreversible change without a target had to type "none". */
+  RUNBOOK_IS_TYPED_WITHOUT_A_TARGET(10),
   /** A responder can skip a whole item, and retry all failed items. */
   ITEMS_TAKE_COMMANDS(10),
   /** The approval of a long loop lasts while the run keeps working, and at most 23 hours. */

@@ -4,6 +4,7 @@ import static dev.tasuki.workflows.interpreter.views.MarkdownLine.code;
 import static dev.tasuki.workflows.interpreter.views.MarkdownLine.escape;
 import static dev.tasuki.workflows.interpreter.views.MarkdownLine.item;
 
+import dev.tasuki.runs.view.HeldItem;
 import dev.tasuki.runs.view.LocalTimes;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.asked.ApprovalCard;
@@ -117,7 +118,7 @@ record AskedMarkdown(RunView view, Locale language, ZoneId zone) {
                   + " --reason …";
           default -> " --reason …";
         };
-    return "tasuki " + way + ' ' + view.id() + ' ' + held.path() + options;
+    return "tasuki " + way + ' ' + view.id() + ' ' + HeldItem.inCommand(view, held) + options;
   }
 
   private String commands(List<String> commands) {

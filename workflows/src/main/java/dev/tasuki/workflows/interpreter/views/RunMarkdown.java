@@ -223,7 +223,7 @@ public final class RunMarkdown {
   }
 
   private String lock(RunLock lock) {
-    String key = code(lock.key());
+    String key = code(RunLock.shown(lock.key()));
     if (lock.held()) {
       return Text.of("temporal-ui.run.lock.held", key).in(language)
           + lock.holder()

@@ -20,8 +20,10 @@ import dev.tasuki.values.type.VisibleText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -148,7 +150,9 @@ public record ApprovalCard(
             .map(it -> it.in(language, times))
             .toList());
     rows.add(WARNING, "unpinned", unpinned(scripts, language));
-    rows.add(SUBJECT, "target", run.target().name() + " · " + run.target().environment());
+    if (run.target().isPlace()) {
+      rows.add(SUBJECT, "target", run.target().withEnvironment());
+    }
     rows.add(SUBJECT, "risk", ChangeWords.risk(request.risk(), language));
     List<String> dryRuns = dryRuns(request, language);
     if (dryRuns.size() == 1) {
@@ -235,10 +239,17 @@ public record ApprovalCard(
                 new ExcludedApprover(
                     run.start().requester().name(), ExcludedApprover.Why.REQUESTER, ""))
             : request.excluded();
-    return all.stream()
+    Map<String, ExcludedApprover.Why> once = new LinkedHashMap<>();
+    all.stream()
         .filter(one -> !one.person().contains(":"))
-        .map(one -> Text.of("asked.excluded." + one.why().word(), one.person()).in(language))
-        .distinct()
+        .forEach(
+            one ->
+                once.merge(
+                    one.person(),
+                    one.why(),
+                    (first, next) -> next == ExcludedApprover.Why.REQUESTER ? next : first));
+    return once.entrySet().stream()
+        .map(one -> Text.of("asked.excluded." + one.getValue().word(), one.getKey()).in(language))
         .toList();
   }
 

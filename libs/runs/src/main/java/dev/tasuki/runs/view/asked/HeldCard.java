@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view.asked;
 
+import dev.tasuki.runs.view.HeldItem;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.parts.HeldStep;
@@ -87,7 +88,7 @@ public record HeldCard(String headline, String why, List<Way> ways, List<CardRow
     rows.add(CardRow.Place.DETAIL, "since", held.since());
     rows.add(CardRow.Place.DETAIL, "code", held.code());
     return new HeldCard(
-        StepHeading.named(run, held.path(), language),
+        HeldItem.heading(run, held, language),
         StepTitles.of(run).in(held.whyText()).in(language, times),
         held.wayWords().stream().map(word -> Way.of(run, held, word, language)).toList(),
         rows.list());

@@ -1,6 +1,7 @@
 package dev.tasuki.runs.view.run;
 
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.runs.view.parts.ChangeTry;
 import dev.tasuki.runs.view.parts.RunChange;
@@ -10,7 +11,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -59,18 +59,11 @@ public record ChangeLine(
     List<String> places =
         change.tries().stream()
             .map(ChangeTry::on)
-            .filter(on -> !on.isEmpty() && !mentions(title, on.getLast()))
+            .filter(on -> !on.isEmpty() && !StepHeading.mentions(title, on.getLast()))
             .map(on -> String.join(" ", on))
             .distinct()
             .toList();
     return places.isEmpty() ? title : title + " · " + String.join(", ", places);
-  }
-
-  private static boolean mentions(String title, String name) {
-    return title.contains(name)
-        && Pattern.compile("(?<![\\w-])" + Pattern.quote(name) + "(?![\\w-])")
-            .matcher(title)
-            .find();
   }
 
   private static Stream<Text> tries(RunChange change) {

@@ -137,14 +137,14 @@ public record RunCard(
   }
 
   /**
-   * False for generated reasons: an alert's run has the alert's name or a Slack command, and a
-   * child run names its parent.
+   * False for generated reasons: an alert's run has the alert's name or a Slack command, a
+   * scheduled run has its cron expression, and a child run names its parent.
    */
   private static boolean hasOwnReason(RunView run) {
     if (run.start().agent().isPresent()) {
       return true;
     }
-    return run.start().alert().isEmpty() && !run.reasonNamesRun();
+    return run.start().alert().isEmpty() && !run.reasonNamesRun() && !run.reasonIsSchedule();
   }
 
   private static List<String> startedBy(RunView run, Locale language) {
@@ -197,9 +197,14 @@ public record RunCard(
         .filter(_ -> lock.place() > 0)
         .map(
             by ->
-                Text.of("view.waiting.lock", lock.key(), Integer.toString(lock.place()), by)
+                Text.of(
+                        "view.waiting.lock",
+                        RunLock.shown(lock.key()),
+                        Integer.toString(lock.place()),
+                        by)
                     .in(language))
-        .orElseGet(() -> Text.of("view.waiting.lock.asked", lock.key()).in(language));
+        .orElseGet(
+            () -> Text.of("view.waiting.lock.asked", RunLock.shown(lock.key())).in(language));
   }
 
   /** A worker knows the title of no runbook but that of the run. */

@@ -80,7 +80,9 @@ final class StepLabels {
             () ->
                 Optional.of(
                     translated(
-                        language -> StepHeading.untitled("action", change.action(), language))));
+                        language ->
+                            StepHeading.untitled(
+                                "action", change.action(), change.path(), language))));
   }
 
   /** The tree lacks guards, and an undo that has not begun. They are called after their step. */
@@ -109,7 +111,8 @@ final class StepLabels {
         .findFirst()
         .map(
             held ->
-                translated(language -> StepHeading.untitled("action", held.action(), language)));
+                translated(
+                    language -> StepHeading.untitled("action", held.action(), path, language)));
   }
 
   private static Optional<StepView> find(RunView view, String path) {

@@ -108,7 +108,7 @@ class TellNoticeTest {
       new TellNotice(fixture.api, SlackFixture.CHANNEL, Locale.JAPANESE)
           .run(notice("x".repeat(5_000)));
       assertThat(fixture.slack.calls()).allMatch(call -> call.error().isEmpty());
-      assertThat(Json.write(fixture.slack.messages().getFirst().blocks())).contains("何も起動していません");
+      assertThat(Json.write(fixture.slack.messages().getFirst().blocks())).contains("何も開始していません");
     }
   }
 }

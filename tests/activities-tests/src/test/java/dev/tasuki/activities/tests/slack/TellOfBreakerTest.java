@@ -66,7 +66,7 @@ class TellOfBreakerTest {
       List<String> said =
           fixture.slack.messages().stream().map(m -> Json.write(m.blocks())).toList();
       assertThat(said.get(0)).contains("trigger itself", "until a person closes the breaker");
-      assertThat(said.get(1)).contains("自分自身を起動しているようです");
+      assertThat(said.get(1)).contains("自分自身を開始しているようです");
     }
   }
 

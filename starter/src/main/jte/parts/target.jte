@@ -1,0 +1,4 @@
+@import dev.tasuki.record.Target
+@param String name
+@param String environment = ""
+@if(!Target.shown(name).isEmpty())<span>${name}@if(!environment.isEmpty()) (${environment})@endif</span>@endif
