@@ -25,7 +25,7 @@ def play(terminals: Terminals, folder: Path, language: str) -> None:
     ledger = folder / "ledger.txt"
     terminals.wait_for("upper", PROMPT)
     terminals.type("upper", COMMAND)
-    terminals.wait_for("upper", r"\[yes/no/quit\]$")
+    terminals.wait_for("upper", r"\[yes/no/details/quit\]$")
     terminals.pause(2)
     terminals.type("upper", "yes")
     terminals.wait_for("upper", REFUNDS[0])

@@ -58,7 +58,7 @@
     </details>
   </div>
   <div class="quorum">
-    @template.run.rows(rows = card.rows().stream().filter(row -> row.place() != CardRow.Place.DETAIL && !row.isAboutLoops()).toList())
+    @template.run.rows(rows = card.rows().stream().filter(row -> row.place() != CardRow.Place.DETAIL && row.place() != CardRow.Place.WARNING && !row.isAboutLoops()).toList())
   </div>
   @if(!actions.isEmpty())
     <footer>@template.parts.actions(visit = visit, forms = actions, atOnce = FixOffer.isApprovedAtOnce(run, question) ? "approve" : "")</footer>

@@ -5,10 +5,11 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.CommandName;
-import dev.tasuki.configuration.installation.TerminalSize;
+import dev.tasuki.runs.terminal.TerminalSize;
 import dev.tasuki.runs.terminal.WrappedText;
 import dev.tasuki.runs.view.RunText;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -17,6 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * The I/O and environment of a command.
@@ -81,6 +83,47 @@ public record Terminal(
         };
     return new Terminal(
         err, err, asking, askSecret, interactive, color, environment, language, zone, clock);
+  }
+
+  /** The same terminal, which does something before each output and each question. */
+  public Terminal preparedBy(Runnable preparation) {
+    UnaryOperator<String> prepared =
+        question -> {
+          preparation.run();
+          return question;
+        };
+    return new Terminal(
+        preparedBy(preparation, out),
+        preparedBy(preparation, err),
+        ask.compose(prepared),
+        askSecret.compose(prepared),
+        interactive,
+        color,
+        environment,
+        language,
+        zone,
+        clock);
+  }
+
+  private static PrintWriter preparedBy(Runnable preparation, PrintWriter writer) {
+    return new PrintWriter(
+        new Writer() {
+          @Override
+          public void write(char[] text, int from, int length) {
+            preparation.run();
+            writer.write(text, from, length);
+          }
+
+          @Override
+          public void flush() {
+            writer.flush();
+          }
+
+          @Override
+          public void close() {
+            writer.close();
+          }
+        });
   }
 
   /** The user's login, as a name that a member can have. */

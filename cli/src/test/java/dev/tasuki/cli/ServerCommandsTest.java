@@ -24,10 +24,13 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What holds for every command that asks a starter. */
 class ServerCommandsTest {
@@ -57,8 +60,7 @@ class ServerCommandsTest {
         .filteredOn(line -> line.startsWith("free "))
         .containsExactly("free web-1 | one", "free web-1 | [...]", "free web-1 ! end");
     assertThat(starter.run("show", "7f3a", "--details").out).endsWith("free web-1 | one\n");
-    assertThat(starter.runTyping("", "show", "7f3a", "--watch").out)
-        .containsSubsequence("free web-1 | one", "--details");
+    assertThat(starter.run("show", "7f3a").out).contains("--details").doesNotContain("| one");
   }
 
   @Test
@@ -91,6 +93,20 @@ class ServerCommandsTest {
                 .out)
         .containsOnlyOnce("[running]")
         .contains("[done]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"xterm, text, true", "dumb, text, false", "xterm, json, false"})
+  void onlyTextOnACapableTerminalIsDrawnOver(String term, String output, boolean drawn) {
+    starter.answerOnce(200, ShownRun.atWork());
+    starter.answer("GET " + ShownRun.RUN, 200, ShownRun.in(RunState.DONE));
+    Map<String, String> environment = new TreeMap<>(starter.environment());
+    environment.put("TERM", term);
+
+    CommandRun run = CommandRun.typing("", environment, "show", "7f3a", "--watch", "-o", output);
+
+    assertThat(run.out).containsSubsequence("running", "done");
+    assertThat(run.out.contains("\u001b")).isEqualTo(drawn);
   }
 
   @Test

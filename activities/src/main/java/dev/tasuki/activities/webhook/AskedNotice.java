@@ -30,9 +30,10 @@ record AskedNotice(RunView view, Locale language, ZoneId zone) {
   List<String> of(OpenApproval request, List<String> why) {
     ApprovalCard card = ApprovalCard.of(view, request, language, this::local);
     List<String> lines = new ArrayList<>(List.of(card.headline()));
-    why.stream().filter(line -> !line.isBlank()).forEach(lines::add);
-    lines.addAll(rows(card, CardRow.Place.WARNING, CardRow.Place.SUBJECT));
-    List<String> last = new ArrayList<>(rows(card, CardRow.Place.DECISION));
+    lines.addAll(rows(card, CardRow.Place.WARNING));
+    List<String> last = new ArrayList<>();
+    why.stream().filter(line -> !line.isBlank()).forEach(last::add);
+    last.addAll(rows(card, CardRow.Place.SUBJECT, CardRow.Place.DECISION));
     last.add(
         Stream.concat(
                 Stream.of(text("notices.webhook.command", view.id())),

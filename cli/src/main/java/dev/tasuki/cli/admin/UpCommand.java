@@ -52,7 +52,7 @@ public final class UpCommand extends TerminalCommand {
       names = "--settings",
       paramLabel = "FILE",
       description =
-          "Your runbook-settings, systems, plug-ins and workflows, which are loaded again whenever they change.")
+          "Your runbook-settings, systems, runners, plug-ins and workflows, which are loaded again whenever they change.")
   @Nullable Path settings;
 
   @Mixin ClusterOption cluster = new ClusterOption();

@@ -5,10 +5,8 @@ import dev.tasuki.cli.ConfiguredCommand;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.KubeContexts;
 import dev.tasuki.cli.SecretFile;
-import dev.tasuki.cli.settings.EditedYaml;
 import dev.tasuki.cli.settings.SettingNames;
 import dev.tasuki.cli.settings.SettingsFile;
-import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.problem.CauseText;
@@ -24,7 +22,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "init",
     description = {
-      "Writes a tasuki.yml that watches one cluster, with all its keys and tokens.",
+      "Writes a tasuki.yml with all its keys and tokens. It watches one cluster, if you have a kubeconfig.",
       "Nothing can be changed in the cluster until you run tasuki allow."
     })
 public final class InitCommand extends ConfiguredCommand {
@@ -48,6 +46,11 @@ public final class InitCommand extends ConfiguredCommand {
   Optional<String> cluster = Optional.empty();
 
   @Option(
+      names = "--no-cluster",
+      description = "Ignores the kubeconfig, for an installation that runs scripts on hosts.")
+  boolean noCluster;
+
+  @Option(
       names = "--user",
       paramLabel = "NAME",
       description = "Your name in Tasuki. Default: your login.")
@@ -65,6 +68,9 @@ public final class InitCommand extends ConfiguredCommand {
 
   @Override
   public ExitCode execute() {
+    if (noCluster && (namesCluster() || from.isPresent())) {
+      throw wrongUsage("cli.init.no-cluster.conflict");
+    }
     Path file = found().orElseGet(() -> Path.of("tasuki.yml").toAbsolutePath());
     if (Files.exists(file) && from.isEmpty()) {
       var _ = terminal().configuration(file);
@@ -95,8 +101,38 @@ public final class InitCommand extends ConfiguredCommand {
     return ExitCode.DONE;
   }
 
+  private boolean namesCluster() {
+    return context.isPresent() || kubeconfig.isPresent() || cluster.isPresent();
+  }
+
   private void askAndWrite(Path file, FirstSecrets secrets) throws IOException {
-    KubeContexts.KubeContext chosen = context();
+    Optional<KubeContexts> contexts =
+        noCluster ? Optional.empty() : Optional.of(KubeContexts.read(kubeconfig, this));
+    if (contexts.isPresent() && (namesCluster() || !contexts.get().all().isEmpty())) {
+      watchCluster(context(contexts.get()), file, secrets);
+      return;
+    }
+    contexts.ifPresent(none -> terminal().show(text("cli.init.none-found", files(none)) + "\n"));
+    String member = member();
+    Path runbooks = file.resolveSibling(FirstSettings.RUNBOOKS);
+    terminal()
+        .show(
+            text(
+                    "cli.init.plan.hosts",
+                    member,
+                    file,
+                    secrets.folder(),
+                    file.resolveSibling("data"),
+                    runbooks)
+                + "\n");
+    confirm(yes, "cli.init.confirm");
+    Files.createDirectories(runbooks);
+    create(file, secrets, new FirstSettings(terminal(), member).withoutCluster(), member);
+    terminal().show("\n" + text("cli.init.done.hosts") + "\n");
+  }
+
+  private void watchCluster(KubeContexts.KubeContext chosen, Path file, FirstSecrets secrets)
+      throws IOException {
     for (String entry : chosen.undefined()) {
       terminal()
           .complain(
@@ -120,9 +156,16 @@ public final class InitCommand extends ConfiguredCommand {
                 + "\n");
     confirm(yes, "cli.init.confirm");
     Files.createDirectories(file.resolveSibling(""));
-    String settings =
-        new SettingsFile(file, this)
-            .edited(settings(chosen, name, member, secrets), secrets.entries(member));
+    create(
+        file,
+        secrets,
+        new FirstSettings(terminal(), member).watching(chosen, name, secrets),
+        member);
+  }
+
+  private void create(Path file, FirstSecrets secrets, String keyless, String member)
+      throws IOException {
+    String settings = new SettingsFile(file, this).edited(keyless, secrets.entries(member));
     boolean isDefault = write(file, secrets, settings, member);
     terminal()
         .print(
@@ -132,68 +175,6 @@ public final class InitCommand extends ConfiguredCommand {
                     config == null ? "" : " --config " + file,
                     isDefault ? "" : " --credentials " + secrets.token(member))
                 + "\n");
-  }
-
-  private String settings(
-      KubeContexts.KubeContext chosen, String name, String member, FirstSecrets secrets)
-      throws IOException {
-    List<String> files = chosen.files().stream().map(Path::toString).toList();
-    return """
-      # %s
-      language: %s
-      zone: %s
-
-      # %s
-      temporal: { address: "127.0.0.1:7233", namespace: default, database: data/temporal.db }
-      console: { enabled: true }
-
-      clusters:
-        %s:
-          # %s
-          kubeconfig: %s
-          context: %s
-          environment: production
-          owner: "@team"
-
-      alerts:
-        main:
-          source: alertmanager
-          # %s
-          poll: { cluster: %5$s }
-          targets: [%5$s]
-          tokens: [%s]
-
-      people:
-        members:
-          %s: {}
-        groups:
-          "@team": [%11$s]
-
-      policy:
-        # %s
-        alert-is-requester: true
-        gates: [{ approvers: ["@owner"] }]
-        may:
-          - { verbs: [command, reload], who: ["@team"] }
-
-      evidence: { folder: data/evidence }
-      journal:
-        folder: data/journal
-      """
-        .formatted(
-            text("cli.init.comment.head"),
-            terminal().language().getLanguage(),
-            EditedYaml.flow(terminal().zone().getId()),
-            text("cli.init.comment.temporal"),
-            EditedYaml.flow(name),
-            text("cli.init.comment.cluster"),
-            EditedYaml.flow(files.size() == 1 ? files.getFirst() : files),
-            EditedYaml.flow(chosen.name()),
-            text("cli.init.comment.poll"),
-            EditedYaml.flow(
-                SecretReference.writtenIn(secrets.settingsFile(), secrets.token("alerts.main"))),
-            EditedYaml.flow(member),
-            text("cli.init.comment.requester"));
   }
 
   /** Whether commands find the member's token by themselves. The settings are written last. */
@@ -211,12 +192,13 @@ public final class InitCommand extends ConfiguredCommand {
     return Files.readString(credentials).equals(token);
   }
 
-  private KubeContexts.KubeContext context() {
-    KubeContexts contexts = KubeContexts.read(kubeconfig, this);
+  private static String files(KubeContexts contexts) {
+    return contexts.files().stream().map(Path::toString).collect(Collectors.joining(", "));
+  }
+
+  private KubeContexts.KubeContext context(KubeContexts contexts) {
     if (contexts.all().isEmpty()) {
-      throw wrongUsage(
-          "cli.init.no-kubeconfig",
-          contexts.files().stream().map(Path::toString).collect(Collectors.joining(", ")));
+      throw wrongUsage("cli.init.no-kubeconfig", files(contexts));
     }
     List<String> all = contexts.all().stream().map(KubeContexts.KubeContext::name).toList();
     String names = TerminalText.line(String.join(", ", ShortList.of(all, 10)), 2_000);

@@ -2,6 +2,8 @@ package dev.tasuki.cli.local;
 
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.Terminal;
+import dev.tasuki.cli.run.OutputWatch;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
@@ -9,8 +11,10 @@ import dev.tasuki.runs.view.loop.ItemState;
 import dev.tasuki.values.time.LoadAwareDeadline;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -27,6 +31,7 @@ final class Attendant {
   private final RunFolder folder;
   private final ReplyOptions options;
   private final Set<String> aborted = new HashSet<>();
+  private final Map<String, OutputWatch> scripts = new HashMap<>();
   private Optional<String> unusedDigits;
 
   /**
@@ -48,17 +53,21 @@ final class Attendant {
 
   Stop attend(String id) throws IOException, InterruptedException {
     RunFamily family = new RunFamily(services.api(), id);
-    StepNews progress = new StepNews(report.screen(), services.api());
     // It begins at the first failure, because the machine may have slept since the last answer.
     Optional<LoadAwareDeadline> silence = Optional.empty();
     while (true) {
-      services.keepRunning();
+      services.keepRunning(report.screen());
       try {
         List<RunPage> pages = family.pages();
         silence = Optional.empty();
-        pages.forEach(progress::show);
-        Optional<Stop> stop = next(pages.stream().map(RunPage::view).toList());
+        pages.forEach(this::printOutput);
+        List<RunView> runs = pages.stream().map(RunPage::view).toList();
+        report.display().show(runs, report.screen().clock().instant());
+        Optional<Stop> stop = next(runs);
         if (stop.isPresent() && (!stop.get().waiting().isEmpty() || family.isClosed())) {
+          if (stop.get().waiting().isEmpty()) {
+            report.display().end(runs, report.screen().clock().instant());
+          }
           return new Stop(
               stop.get().runs().stream().map(family::unfolded).toList(), stop.get().waiting());
         }
@@ -74,6 +83,14 @@ final class Attendant {
       }
       Thread.sleep(ROUND);
     }
+  }
+
+  private void printOutput(RunPage page) {
+    Terminal screen = report.screen();
+    OutputWatch watch =
+        scripts.computeIfAbsent(
+            page.view().id(), _ -> new OutputWatch(services.api(), screen, screen.language()));
+    report.surface().verbatim(watch.liveLines(page).stream().map(line -> "    " + line).toList());
   }
 
   private Optional<Stop> next(List<RunView> runs) throws IOException {
@@ -125,11 +142,12 @@ final class Attendant {
    */
   private boolean answeredByUser(OpenItem item) {
     report.ask(item);
-    Optional<UserReply> reply = new Prompts(report.screen()).ask(item);
+    Optional<UserReply> reply =
+        new Prompts(report.screen()).ask(item, () -> report.askInDetail(item));
     try {
       reply.ifPresent(given -> report.answered(given.sendTo(services.api(), item)));
     } catch (CliException e) {
-      command.terminal().complain(String.valueOf(e.getMessage()));
+      report.screen().complain(String.valueOf(e.getMessage()));
     }
     return reply.isPresent();
   }

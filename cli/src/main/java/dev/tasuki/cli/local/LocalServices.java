@@ -4,6 +4,7 @@ import dev.tasuki.cli.Api;
 import dev.tasuki.cli.ChildJvm;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.Terminal;
 import dev.tasuki.cli.install.EmbeddedTemporal;
 import dev.tasuki.cli.install.TemporalProgram;
 import dev.tasuki.configuration.TasukiConfiguration;
@@ -118,12 +119,12 @@ final class LocalServices implements AutoCloseable {
   }
 
   /** Restarts a part that has crashed, and ends the command if one keeps crashing. */
-  void keepRunning() {
+  void keepRunning(Terminal terminal) {
     for (Supervisor.PartFailure failure : supervisor.restartCrashed()) {
       if (failure.inARow() >= MOST_CRASHES) {
         throw failed("local.part.crashes", failure.name());
       }
-      command.terminal().complain(failure.text().in(command.language()));
+      terminal.complain(failure.text().in(command.language()));
     }
   }
 
@@ -170,7 +171,7 @@ final class LocalServices implements AutoCloseable {
 
   private void pauseFor(String part, LoadAwareDeadline deadline) throws InterruptedException {
     Thread.sleep(ROUND);
-    keepRunning();
+    keepRunning(command.terminal());
     if (deadline.hasPassed()) {
       throw failed("local.part.late", part);
     }

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 
 /** Asks the user in the terminal for the answer to an {@link OpenItem} that was just shown. */
 final class Prompts {
+  private static final String DETAILS = "details";
   private static final String QUIT = "quit";
 
   private final Terminal terminal;
@@ -31,12 +32,16 @@ final class Prompts {
     this.terminal = terminal;
   }
 
-  /** Empty if the user leaves the run waiting. */
-  Optional<UserReply> ask(OpenItem item) {
+  /**
+   * Empty if the user leaves the run waiting.
+   *
+   * @param details shows an approval request with its details
+   */
+  Optional<UserReply> ask(OpenItem item, Runnable details) {
     try {
       return Optional.of(
           switch (item) {
-            case OpenItem.Gate gate -> decision(gate.request());
+            case OpenItem.Gate gate -> decision(gate.request(), details);
             case OpenItem.Form form -> answer(form.form());
             case OpenItem.Held held -> wayOn(held.run(), held.step());
           });
@@ -53,8 +58,14 @@ final class Prompts {
     }
   }
 
-  private UserReply decision(OpenApproval request) throws LeftException {
-    if (!choice("local.ask.approve", List.of("yes", "no")).equals("yes")) {
+  private UserReply decision(OpenApproval request, Runnable details) throws LeftException {
+    List<String> words = List.of("yes", "no", DETAILS);
+    String word = choice("local.ask.approve", words);
+    while (word.equals(DETAILS)) {
+      details.run();
+      word = choice("local.ask.approve", words);
+    }
+    if (!word.equals("yes")) {
       return UserReply.of(OpenItem.DENY, required(text("local.ask.reason")));
     }
     String typed =

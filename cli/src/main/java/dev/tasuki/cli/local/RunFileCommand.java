@@ -6,6 +6,7 @@ import dev.tasuki.cli.ConfiguredCommand;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.Terminal;
+import dev.tasuki.cli.run.WatchScreen;
 import dev.tasuki.configuration.installation.UserFolder;
 import dev.tasuki.record.Mode;
 import dev.tasuki.values.problem.CauseText;
@@ -82,6 +83,11 @@ public final class RunFileCommand extends ConfiguredCommand {
       description = "With json, the result goes to standard output and all else to standard error.")
   Output output = Output.text;
 
+  @Option(
+      names = "--details",
+      description = "Shows every step, and all inputs and ids of an approval request.")
+  boolean details;
+
   @Mixin TargetOptions where = new TargetOptions();
   @Mixin ReplyOptions reply = new ReplyOptions();
 
@@ -103,7 +109,8 @@ public final class RunFileCommand extends ConfiguredCommand {
             where.named(),
             named.map(Path::toString));
     Terminal screen = output == Output.json ? terminal().printingToErr() : terminal();
-    RunReport report = new RunReport(screen, terminal(), output);
+    RunReport report =
+        new RunReport(WatchScreen.of(screen, output == Output.text, details), terminal(), output);
     RunFolders folder =
         new RunFolders(
             named.orElseGet(() -> UserFolder.STATE.in(terminal().environment()).resolve("runs")),

@@ -4,10 +4,13 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.Terminal;
 import dev.tasuki.cli.run.PlanText;
+import dev.tasuki.cli.run.WatchScreen;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.runs.follow.RunDisplay;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.terminal.LiveArea;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.LocalTimes;
 import dev.tasuki.runs.view.RunText;
@@ -28,10 +31,19 @@ import java.util.stream.Stream;
 /**
  * What {@code tasuki run} prints, apart from the progress of steps.
  *
- * @param screen for the user
+ * @param surface for the user
+ * @param display shows the steps there
  * @param result for the JSON result
  */
-record RunReport(Terminal screen, Terminal result, Output output) {
+record RunReport(WatchScreen surface, RunDisplay display, Terminal result, Output output) {
+
+  RunReport(WatchScreen surface, Terminal result, Output output) {
+    this(surface, new RunDisplay(surface, false), result, output);
+  }
+
+  Terminal screen() {
+    return surface.terminal();
+  }
 
   /**
    * The result of {@code --output json}.
@@ -55,7 +67,8 @@ record RunReport(Terminal screen, Terminal result, Output output) {
   }
 
   void plan(SavedRun run, PlanAnswer plan, List<SavedRun> beside, List<String> slackActions) {
-    screen.show(new PlanText(screen.language(), screen.color()).withoutApprovers(plan) + "\n");
+    screen()
+        .show(new PlanText(screen().language(), screen().color()).withoutApprovers(plan) + "\n");
     target(run);
     line(
         run.invocation().executes() ? "local.alone" : "local.changes-nothing",
@@ -67,7 +80,7 @@ record RunReport(Terminal screen, Terminal result, Output output) {
       line("local.beside", other.runbook());
       command(other);
     }
-    screen.print("\n");
+    screen().print("\n");
   }
 
   void continuing(SavedRun run, boolean edited) {
@@ -80,17 +93,17 @@ record RunReport(Terminal screen, Terminal result, Output output) {
       line("local.differs.unknown");
     }
     line("local.alone");
-    screen.print("\n");
+    screen().print("\n");
   }
 
   void differences(SavedRun run, List<Text> differences) {
     line("local.differs", run.runbook(), time(run.started()));
-    differences.forEach(one -> screen.show("  " + one.in(screen.language()) + "\n"));
+    differences.forEach(one -> screen().show("  " + one.in(screen().language()) + "\n"));
   }
 
   void startsAnew(FinishedRun earlier) {
     finished("local.ended.anew", earlier);
-    screen.print("\n");
+    screen().print("\n");
   }
 
   void alreadyEnded(FinishedRun run) {
@@ -103,27 +116,35 @@ record RunReport(Terminal screen, Terminal result, Output output) {
 
   private void finished(String key, FinishedRun run) {
     line(key, text("view.run." + run.state().word()), time(run.ended()));
-    screen.print(text("local.ended.record", run.folder().resolve(RunFolder.RECORD)) + "\n");
+    screen().print(text("local.ended.record", run.folder().resolve(RunFolder.RECORD)) + "\n");
   }
 
   private String time(Instant instant) {
-    return LocalTimes.in(instant.truncatedTo(ChronoUnit.SECONDS).toString(), screen.zone());
+    return LocalTimes.in(instant.truncatedTo(ChronoUnit.SECONDS).toString(), screen().zone());
   }
 
   void ask(OpenItem item) {
-    RunText text = new RunText(screen.runStyle(false));
-    screen.show(
-        "\n"
-            + switch (item) {
-              case OpenItem.Gate gate -> text.approvalRequest(gate.run(), gate.request());
-              case OpenItem.Form form -> text.form(form.run(), form.form());
-              case OpenItem.Held held -> text.held(held.run(), held.step());
-            }
-            + "\n");
+    ask(item, new RunText(surface.style()));
+  }
+
+  void askInDetail(OpenItem item) {
+    ask(item, new RunText(screen().runStyle(true)));
+  }
+
+  private void ask(OpenItem item, RunText text) {
+    screen()
+        .show(
+            "\n"
+                + switch (item) {
+                  case OpenItem.Gate gate -> text.approvalRequest(gate.run(), gate.request());
+                  case OpenItem.Form form -> text.form(form.run(), form.form());
+                  case OpenItem.Held held -> text.held(held.run(), held.step());
+                }
+                + "\n");
   }
 
   void answered(Answer answer) {
-    screen.show(TerminalText.line(answer.messageText().in(screen.language())) + "\n");
+    screen().show(TerminalText.line(answer.messageText().in(screen().language())) + "\n");
   }
 
   void otherDigest(String digits) {
@@ -135,8 +156,9 @@ record RunReport(Terminal screen, Terminal result, Output output) {
     Thread hook =
         new Thread(
             () -> {
+              surface.area().ifPresent(LiveArea::freeze);
               if (run.invocation().executes()) {
-                screen.print("\n");
+                screen().print("\n");
                 line("local.interrupted");
                 command(run);
               }
@@ -160,8 +182,7 @@ record RunReport(Terminal screen, Terminal result, Output output) {
                     .toList(),
                 Optional.of(folder.path().toString()).filter(_ -> kept)));
     if (stop.waiting().isEmpty()) {
-      screen.show(
-          "\n" + new RunText(screen.runStyle(false)).render(run, screen.clock().instant()) + "\n");
+      screen().print("\n");
       ended(folder, saved, stop, json);
     } else {
       waiting(saved, stop.waiting());
@@ -185,13 +206,14 @@ record RunReport(Terminal screen, Terminal result, Output output) {
     }
     RunText whole =
         new RunText(
-            new RunText.Style(screen.language(), false, screen.zone(), Integer.MAX_VALUE, true));
+            new RunText.Style(
+                screen().language(), false, screen().zone(), Integer.MAX_VALUE, true));
     String record =
         stop.runs().stream()
-            .map(run -> whole.render(run, screen.clock().instant()))
+            .map(run -> whole.render(run, screen().clock().instant()))
             .collect(Collectors.joining("\n"));
     folder.end(record, json + "\n");
-    screen.print(text("local.record", folder.resolve(RunFolder.RECORD)) + "\n");
+    screen().print(text("local.record", folder.resolve(RunFolder.RECORD)) + "\n");
   }
 
   private void waiting(SavedRun run, List<OpenItem> items) {
@@ -201,7 +223,7 @@ record RunReport(Terminal screen, Terminal result, Output output) {
     Stream.concat(
             items.stream().flatMap(item -> options(item).stream()),
             Stream.of("--abort undo", "--abort leave"))
-        .forEach(option -> screen.print("  " + option + "\n"));
+        .forEach(option -> screen().print("  " + option + "\n"));
   }
 
   private static List<String> options(OpenItem item) {
@@ -264,14 +286,14 @@ record RunReport(Terminal screen, Terminal result, Output output) {
 
   /** Never wrapped, so that it can be copied. */
   private void command(SavedRun run) {
-    screen.print("  " + run.invocation().commandLine(Path.of("").toAbsolutePath()) + "\n");
+    screen().print("  " + run.invocation().commandLine(Path.of("").toAbsolutePath()) + "\n");
   }
 
   private void line(String key, Object... arguments) {
-    screen.show(text(key, arguments) + "\n");
+    screen().show(text(key, arguments) + "\n");
   }
 
   private String text(String key, Object... arguments) {
-    return Text.of(key, arguments).in(screen.language());
+    return Text.of(key, arguments).in(screen().language());
   }
 }

@@ -6,26 +6,22 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.Terminal;
 import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.runs.follow.RunDisplay;
 import dev.tasuki.runs.view.RunText;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.loop.ItemSelection;
-import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /** Shows a run: once, or until it is over. */
 final class RunWatch {
   private static final Duration EVERY = Duration.ofSeconds(1);
   private static final int MOST_TRIES = 120;
-  private static final int LINES_ON_SCREEN = 12;
-  private static final int LONGEST_ON_SCREEN = 300;
-  private static final String FROM_THE_TOP = "\u001b[H\u001b[J";
 
   private final Api api;
+  private final WatchScreen screen;
   private final Terminal terminal;
   private final Output output;
   private final Locale language;
@@ -35,9 +31,10 @@ final class RunWatch {
 
   RunWatch(Api api, Terminal terminal, Output output, Locale language, boolean details) {
     this.details = details;
-    this.scripts = new OutputWatch(api, terminal, language);
+    this.screen = WatchScreen.of(terminal, output == Output.text, details);
+    this.scripts = new OutputWatch(api, screen.terminal(), language);
     this.api = api;
-    this.terminal = terminal;
+    this.terminal = screen.terminal();
     this.output = output;
     this.language = language;
   }
@@ -50,30 +47,25 @@ final class RunWatch {
 
   void once(String run) {
     Api.Reply<RunPage> reply = page(run);
-    terminal.print(text(reply, terminal.clock().instant()));
-    if (output == Output.text) {
-      printAllOutputOrHint(reply.value());
+    if (output == Output.json) {
+      terminal.print(reply.json() + "\n");
+      return;
     }
-  }
-
-  private void printAllOutputOrHint(RunPage page) {
+    RunPage page = reply.value();
+    RunText text = new RunText(screen.style());
+    terminal.show(text.render(page.view(), page.yours(), terminal.clock().instant()) + link(page));
     if (details) {
-      printVerbatim(
-          new OutputWatch(api, terminal, language)
-              .newLines(
-                  page,
-                  path ->
-                      item.isEmpty()
-                          || page.view().steps().stream().anyMatch(it -> it.path().equals(path))));
+      screen.verbatim(unseenOutput(page));
     } else if (page.scriptOutput()) {
-      terminal.print(
-          terminal.fitted(Text.of("cli.watch.all-output", page.view().id()).in(language) + "\n"));
+      terminal.show(Text.of("cli.watch.all-output", page.view().id()).in(language) + "\n");
     }
   }
 
-  private void printVerbatim(List<String> lines) {
-    lines.forEach(terminal.out()::println);
-    terminal.out().flush();
+  private List<String> unseenOutput(RunPage page) {
+    return scripts.newLines(
+        page,
+        path ->
+            item.isEmpty() || page.view().steps().stream().anyMatch(it -> it.path().equals(path)));
   }
 
   /** Done if the run came to a good end. Fails at once if it cannot be read at first. */
@@ -87,35 +79,36 @@ final class RunWatch {
   }
 
   private ExitCode follow(String run, Api.Reply<RunPage> first) {
-    Optional<Api.Reply<RunPage>> last = Optional.empty();
-    boolean redraws = terminal.interactive() && output == Output.text;
-    List<String> onScreen = new ArrayList<>();
+    RunView end = output == Output.json ? printEachChange(run, first) : display(run, first.value());
+    return end.state().good() ? ExitCode.DONE : ExitCode.NO;
+  }
+
+  private RunView printEachChange(String run, Api.Reply<RunPage> first) {
+    String last = "";
     for (Api.Reply<RunPage> reply = first; ; reply = pageOnceItIsBack(run)) {
-      RunPage page = reply.value();
-      Instant now = terminal.clock().instant();
-      String text = text(reply, now);
+      if (!reply.json().equals(last)) {
+        last = reply.json();
+        terminal.print(last + "\n");
+      }
+      if (reply.value().view().state().ended()) {
+        return reply.value().view();
+      }
+      pause();
+    }
+  }
+
+  private RunView display(String run, RunPage first) {
+    RunDisplay display = new RunDisplay(screen, !item.isEmpty());
+    for (RunPage page = first; ; page = pageOnceItIsBack(run).value()) {
+      boolean ended = page.view().state().ended();
       // Read after the page, so that a run that has ended has all its lines.
-      List<String> printed = output == Output.text ? scripts.liveLines(page) : List.of();
-      if (redraws) {
-        printed.forEach(line -> onScreen.add(ShortText.of(line, LONGEST_ON_SCREEN)));
-        onScreen.subList(0, Math.max(0, onScreen.size() - LINES_ON_SCREEN)).clear();
-        boolean allFollows = details && page.view().state().ended();
-        terminal.print(FROM_THE_TOP + text);
-        printVerbatim(allFollows ? List.of() : onScreen);
-      } else {
-        printVerbatim(printed);
-        // Both are rendered for the same moment, so that a running timer is no news.
-        if (last.filter(before -> text(before, now).equals(text)).isEmpty()) {
-          terminal.print(text + (output == Output.text ? "\n" : ""));
-        }
+      screen.verbatim(ended && details ? unseenOutput(page) : scripts.liveLines(page));
+      if (ended) {
+        display.end(List.of(page.view()), terminal.clock().instant());
+        terminal.show(link(page));
+        return page.view();
       }
-      last = Optional.of(reply);
-      if (page.view().state().ended()) {
-        if (redraws) {
-          printAllOutputOrHint(page);
-        }
-        return page.view().state().good() ? ExitCode.DONE : ExitCode.NO;
-      }
+      display.showAndAsk(page.view(), terminal.clock().instant());
       pause();
     }
   }
@@ -145,17 +138,8 @@ final class RunWatch {
         whole ? RunPaths.whole(run) : RunPaths.folded(run, ItemSelection.of(item)), RunPage.class);
   }
 
-  private String text(Api.Reply<RunPage> reply, Instant now) {
-    if (output == Output.json) {
-      return reply.json() + "\n";
-    }
-    RunPage page = reply.value();
-    RunText text = new RunText(terminal.runStyle(details));
-    return terminal.fitted(
-        text.render(page.view(), page.yours(), now)
-            + "\n"
-            + Text.of("cli.links", page.links().temporal()).in(language)
-            + "\n");
+  private String link(RunPage page) {
+    return "\n" + Text.of("cli.links", page.links().temporal()).in(language) + "\n";
   }
 
   private void pause() {

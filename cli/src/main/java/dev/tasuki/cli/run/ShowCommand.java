@@ -23,12 +23,13 @@ import picocli.CommandLine.Option;
 public final class ShowCommand extends OneRunCommand {
   private static final int MOST_REREADS = 2;
 
-  @Option(names = "--watch", description = "Shows every update until the run ends.")
+  @Option(names = "--watch", description = "Shows the run until it ends.")
   boolean watch;
 
   @Option(
       names = "--details",
-      description = "Shows every step, the conditions that decided it, and script output.")
+      description =
+          "Shows every step with its conditions, script output, and all inputs and ids of an approval request.")
   boolean details;
 
   @Option(names = "--items", description = "Lists every item of its long loops, failures first.")

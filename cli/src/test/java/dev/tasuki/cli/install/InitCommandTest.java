@@ -7,6 +7,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.targets.ClusterAccess;
+import dev.tasuki.testing.MarkdownPage;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,6 +80,37 @@ final class InitCommandTest {
         .isEqualTo("rw-------");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"en_US.UTF-8", "ja_JP.UTF-8"})
+  void withoutAKubeconfigItWritesWhatThePageAboutHostsBuildsOn(String language) throws IOException {
+    environment.put("LANG", language);
+    Files.delete(home.resolve(".kube/config"));
+    MarkdownPage page = MarkdownPage.of("docs/start/hosts.md");
+
+    CommandRun init = CommandRun.of(environment, "init", "--yes", "--user=aiko");
+    assertThat(init.code).as(init.err).isZero();
+    assertThat(init.out).contains("--kubeconfig", "docs/start/hosts.");
+    assertThat(written().clusters()).isEmpty();
+
+    assertThat(CommandRun.of(environment, "token", "new", "ben", "--write").code).isZero();
+    Files.writeString(
+        file(),
+        Files.readString(file()).replace("[aiko]", "[aiko, ben]")
+            + page.section("3. ").blocks("yaml").getFirst());
+    Files.writeString(
+        file().resolveSibling("runbooks/restart-app.yaml"),
+        page.section("4. ").blocks("yaml").getFirst());
+    CommandRun check = CommandRun.of(environment, "check", "--config", file().toString());
+    assertThat(check.code).as(check.out + check.err).isZero();
+    assertThat(check.out + check.err).contains("1 ").doesNotContain("TSK");
+  }
+
+  @Test
+  void aKubeconfigCanBeIgnored() {
+    assertThat(CommandRun.of(environment, "init", "--yes", "--no-cluster").code).isZero();
+    assertThat(written().clusters()).isEmpty();
+  }
+
   @Test
   void runAgainItKeepsTheFileAndWithoutTheFileItKeepsTheKeys() throws IOException {
     var _ = CommandRun.of(environment, "init", "--yes");
@@ -111,6 +143,7 @@ final class InitCommandTest {
         "init | add --yes",
         "init --yes --context=prod | no context \"prod\"",
         "init --yes --user=../x | --user \"../x\" is not a name",
+        "init --yes --no-cluster --context=prod | cannot be combined",
         "init --yes --kubeconfig=none | no context was found"
       })
   void wrongInputIsNamedAndCreatesNothing(String typed, String message) {

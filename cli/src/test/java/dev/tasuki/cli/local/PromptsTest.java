@@ -40,7 +40,7 @@ final class PromptsTest {
                 Locale.ENGLISH,
                 ZoneOffset.UTC,
                 InstantSource.system()))
-        .ask(item);
+        .ask(item, () -> typed.add("yes"));
   }
 
   @ParameterizedTest
@@ -54,6 +54,13 @@ final class PromptsTest {
     assertThat(typing(GATE, "", "sure")).isEmpty();
     assertThat(typing(GATE, "quit", "yes")).isEmpty();
     assertThat(typing(GATE, "no", "")).isEmpty();
+  }
+
+  /** Here the user types yes only after having seen the details. */
+  @Test
+  void theDetailsAreShownAndDecideNothing() {
+    assertThat(typing(GATE, "details")).map(UserReply::word).hasValue(UserReply.APPROVE);
+    assertThat(typing(GATE, "details", "quit")).isEmpty();
   }
 
   @Test

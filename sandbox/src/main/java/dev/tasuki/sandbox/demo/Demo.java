@@ -7,6 +7,7 @@ import dev.tasuki.processes.Await;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.runs.follow.RunDisplay;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.OpenApproval;
@@ -40,7 +41,6 @@ final class Demo {
   private final Sandbox sandbox;
   private final Screen screen;
   private final Locale language;
-  private final LiveView view;
   private final Timings timings;
   private final Optional<Keyboard> keyboard;
   private boolean workerKilled;
@@ -54,7 +54,6 @@ final class Demo {
     this.sandbox = sandbox;
     this.screen = screen;
     this.language = screen.language();
-    this.view = new LiveView(screen);
     this.timings = timings;
     this.keyboard = keyboard;
   }
@@ -72,9 +71,7 @@ final class Demo {
             .map(it -> new ShownLinks(sandbox).of(it.view()))
             .orElseGet(() -> sandbox.temporalPage(run));
     screen.line(Text.of("demo.run", run, link).in(language));
-    screen.line(
-        Text.of("demo.answer", run, sandbox.slack().url(), command(sandbox, "approve", run))
-            .in(language));
+    screen.line("");
     RunView end = follow(run, barrier);
     timings.add(Text.of("demo.timing.run").in(language), begin);
     timings.addSteps(screen.steps().headings(end));
@@ -99,9 +96,13 @@ final class Demo {
 
   private RunView follow(String run, Barrier barrier) {
     long begin = System.nanoTime();
+    RunDisplay display = new RunDisplay(screen, false);
+    Optional<Text> howToApprove =
+        keyboard.map(
+            _ -> Text.of("demo.answer", sandbox.slack().url(), command(sandbox, "approve", run)));
     while (true) {
       Optional<RunPage> page = page(run);
-      page.ifPresent(view::show);
+      page.ifPresent(it -> screen.show(display, it.view(), howToApprove));
       if (page.isPresent() && page.get().view().state().ended()) {
         return page.get().view();
       }
@@ -127,11 +128,11 @@ final class Demo {
     sandbox.killWorker();
     workerKilled = true;
     barrier.drop();
-    view.say(Text.of("demo.killed", pod).in(language));
+    screen.say(Text.of("demo.killed", pod).in(language));
     long begin = System.nanoTime();
     sandbox.startWorker();
     timings.add(Text.of("demo.timing.worker").in(language), begin);
-    view.say(Text.of("demo.restarted").in(language));
+    screen.say(Text.of("demo.restarted").in(language));
   }
 
   private void answer(RunPage page) {
@@ -158,7 +159,7 @@ final class Demo {
                 run.id(),
                 sandbox.person(DemoPerson.HANAKO),
                 DecisionRequest.on(request, Verdict.APPROVE, ""));
-    view.say(
+    screen.say(
         answer.status() == 200
             ? Text.of("demo.approved", DemoPerson.HANAKO).in(language)
             : Text.of(
@@ -177,7 +178,7 @@ final class Demo {
       if (e.error() == RunbookError.STARTER_UNREACHABLE) {
         if (System.nanoTime() - lastSeen > WORTH_A_WORD.toNanos()) {
           lastSeen = System.nanoTime();
-          view.say(Text.of("demo.unseen").in(language));
+          screen.say(Text.of("demo.unseen").in(language));
         }
         return Optional.empty();
       }

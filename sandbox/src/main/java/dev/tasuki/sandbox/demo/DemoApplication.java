@@ -2,6 +2,7 @@ package dev.tasuki.sandbox.demo;
 
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.terminal.LiveArea;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -323,6 +324,7 @@ public final class DemoApplication {
                 .unstarted(
                     () -> {
                       if (!finished) {
+                        screen.area().ifPresent(LiveArea::freeze);
                         screen.line("");
                         screen.line(Text.of("demo.stopped").in(language));
                       }

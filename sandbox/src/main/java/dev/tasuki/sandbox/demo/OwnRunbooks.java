@@ -160,6 +160,10 @@ final class OwnRunbooks {
                   TerminalText.line(String.join(", ", wanted.ignored())))
               .in(language));
     }
+    if (!wanted.sshRunners().isEmpty()) {
+      screen.line(
+          Text.of("demo.up.settings.hosts", String.join(", ", wanted.sshRunners())).in(language));
+    }
     if (!wanted.systems().isEmpty()) {
       screen.line(
           Text.of("demo.up.settings.real", String.join(", ", wanted.systems())).in(language));

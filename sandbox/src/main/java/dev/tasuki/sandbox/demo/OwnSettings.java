@@ -35,12 +35,13 @@ final class OwnSettings {
           "plugins",
           "probes",
           "runbook-settings",
+          "runners",
           "systems",
           "workflows");
 
   private static final String FILE = "file:";
   private static final List<String> PATHS =
-      List.of("certificate", "certificate-authority", "folder");
+      List.of("certificate", "certificate-authority", "folder", "known-hosts");
 
   private final Path file;
   private Optional<String> seen = Optional.empty();
@@ -70,6 +71,16 @@ final class OwnSettings {
     /** Those that a running worker or starter does not reload. */
     List<Object> needingARestart() {
       return List.of(taken.deepCopy().<JsonNode>without(LiveSettings.RELOADED), jars);
+    }
+
+    /** The other kinds of runner use the sandbox's cluster and account. */
+    List<String> sshRunners() {
+      return taken
+          .path("runners")
+          .propertyStream()
+          .filter(runner -> runner.getValue().has("ssh"))
+          .map(Map.Entry::getKey)
+          .toList();
     }
 
     List<String> systems() {
@@ -140,9 +151,17 @@ final class OwnSettings {
     all.path("systems").forEach(this::resolveSecrets);
     all.path("workflows").forEach(this::resolveSecrets);
 
+    all.path("runners").forEach(this::resolveRunner);
     plugins = Optional.ofNullable(all.at("/plugins/folder").textValue()).map(Path::of);
     jarsRead = jars();
     return new Sections(all.retain(TAKEN), ignored, jarsRead);
+  }
+
+  private void resolveRunner(JsonNode runner) {
+    resolvePaths(runner.path("ssh"));
+    resolvePaths(runner.at("/ssh/jump"));
+    runner.path("identities").forEach(this::resolvePaths);
+    resolveSecrets(runner);
   }
 
   private void resolveSecrets(JsonNode settings) {

@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.demo;
 
 import dev.tasuki.protocol.api.RunPage;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.follow.RunDisplay;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.scenario.FailureScenario;
 import dev.tasuki.sandbox.scenario.FinishedScenario;
@@ -19,7 +19,7 @@ final class ScenarioDemo implements ScenarioAudience {
   private final Screen screen;
   private final Locale language;
   private final Optional<Keyboard> keyboard;
-  private LiveView view;
+  private RunDisplay display;
   private String shown = "";
 
   ScenarioDemo(ScenarioSandbox scenarios, Screen screen, Optional<Keyboard> keyboard) {
@@ -27,7 +27,7 @@ final class ScenarioDemo implements ScenarioAudience {
     this.screen = screen;
     this.language = screen.language();
     this.keyboard = keyboard;
-    this.view = new LiveView(screen);
+    this.display = new RunDisplay(screen, false);
   }
 
   /** Runs it and tells whether everything held. */
@@ -35,7 +35,7 @@ final class ScenarioDemo implements ScenarioAudience {
     screen.line(Text.of("demo.arranges").in(language));
     FinishedScenario played = scenarios.play(scenario, this);
     screen.line("");
-    if (!screen.live() && !played.broken().isEmpty()) {
+    if (!played.end().state().ended()) {
       screen.line(screen.runText().render(played.end(), List.of(), Instant.now()));
     }
     screen.line(Text.of("demo.summary.changes").in(language));
@@ -51,25 +51,25 @@ final class ScenarioDemo implements ScenarioAudience {
 
   @Override
   public void tell(String key, Object... arguments) {
-    view.say(Text.of(key, arguments).in(language));
+    screen.say(Text.of(key, arguments).in(language));
   }
 
   @Override
   public void show(RunPage page) {
     if (!shown.equals(page.view().id())) {
       shown = page.view().id();
-      view = new LiveView(screen);
-      if (attends() && page.view().start().mode() == Mode.EXECUTE) {
-        Sandbox sandbox = scenarios.sandbox();
-        screen.line(
-            Text.of(
+      display = new RunDisplay(screen, false);
+    }
+    Sandbox sandbox = scenarios.sandbox();
+    screen.show(
+        display,
+        page.view(),
+        keyboard.map(
+            _ ->
+                Text.of(
                     "demo.answer.gates",
                     sandbox.slack().url(),
-                    Demo.command(sandbox, "approve", shown))
-                .in(language));
-      }
-    }
-    view.show(page);
+                    Demo.command(sandbox, "approve", shown))));
   }
 
   @Override

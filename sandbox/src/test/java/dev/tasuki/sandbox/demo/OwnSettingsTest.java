@@ -31,6 +31,36 @@ final class OwnSettingsTest {
   }
 
   @Test
+  void runnersAreTakenWithTheirFilesAndNeedNoRestart() throws IOException {
+    OwnSettings.Sections none = settings().read(Locale.ENGLISH);
+    Path file = folder.resolve("tasuki.yml");
+    Files.writeString(
+        file,
+        Files.readString(file)
+            + """
+
+            runners:
+              app:
+                ssh: { known-hosts: known, jump: { key: "file:jump", certificate: jump.pub } }
+                secrets: { certificate: "aws-parameter:/tls" }
+                identities: { deploy: { key: "file:deploy", certificate: deploy.pub } }
+              tools: { job: { namespace: ops } }
+            """);
+
+    OwnSettings.Sections read = new OwnSettings(file).read(Locale.ENGLISH);
+
+    JsonNode app = read.taken().at("/runners/app");
+    assertThat(app.at("/ssh/known-hosts").asText()).isEqualTo(folder + "/known");
+    assertThat(app.findValuesAsText("key"))
+        .containsExactlyInAnyOrder("file:" + folder + "/jump", "file:" + folder + "/deploy");
+    assertThat(app.findValuesAsText("certificate"))
+        .containsExactlyInAnyOrder(
+            folder + "/jump.pub", "aws-parameter:/tls", folder + "/deploy.pub");
+    assertThat(read.sshRunners()).containsExactly("app");
+    assertThat(read.needingARestart()).isEqualTo(none.needingARestart());
+  }
+
+  @Test
   void aNewJarNeedsOneRestartOnceItHasStoppedGrowing() throws IOException {
     OwnSettings settings = settings();
     OwnSettings.Sections before = settings.read(Locale.ENGLISH);

@@ -328,7 +328,9 @@ final class AskedCardLayoutsTest {
   private static Map<String, String> forUsers(RunView run, Locale language) {
     return Map.of(
         "terminal",
-        bare(new RunText(new RunText.Style(language, false, ZoneOffset.UTC)).render(run, ASKED)),
+        bare(
+            new RunText(new RunText.Style(language, false, ZoneOffset.UTC, Integer.MAX_VALUE, true))
+                .render(run, ASKED)),
         "Slack",
         bare(Json.write(slack(run, language))),
         "console",

@@ -153,9 +153,10 @@ final class UpIT {
             tasuki("start", "node-drain", "-p", "node=" + node, "--mode", "execute", "--yes"));
     assertThat(
             Await.until(
-                PATIENCE, () -> Cli.run(List.of("show", run), exported).text().contains("Digest")))
+                PATIENCE,
+                () -> Cli.run(List.of("show", run), exported).text().contains("Approval request")))
         .isTrue();
-    String digest = found("Digest +(\\w+)", tasuki("show", run));
+    String digest = found("Digest +(\\w+)", tasuki("show", run, "--details"));
     tasuki(
         "approve", run, "--digest", digest, "--credentials", found("a token +(\\S+)", printed()));
     assertThat(tasuki("show", run, "--watch").lines())

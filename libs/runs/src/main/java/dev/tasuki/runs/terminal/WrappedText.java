@@ -51,6 +51,21 @@ public final class WrappedText {
         .collect(Collectors.joining());
   }
 
+  /** The beginning of a line that fits into so many columns, with dots if more follows. */
+  public static String cut(String line, int columns) {
+    if (width(line) <= columns) {
+      return line;
+    }
+    StringBuilder kept = new StringBuilder();
+    int left = columns - 1;
+    Matcher character = CHARACTER.matcher(line);
+    while (character.find() && width(character.group()) <= left) {
+      left -= width(character.group());
+      kept.append(character.group());
+    }
+    return kept + "…" + (COLOUR.matcher(kept).find() ? "\u001b[0m" : "");
+  }
+
   /** The columns that a line takes on a terminal. */
   public static int width(String line) {
     return TerminalText.width(plain(line));

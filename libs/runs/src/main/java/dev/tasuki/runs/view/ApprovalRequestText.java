@@ -4,6 +4,7 @@ import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.TextColumns.Cell;
 import dev.tasuki.runs.view.asked.ApprovalCard;
 import dev.tasuki.runs.view.asked.AskedChange;
+import dev.tasuki.runs.view.asked.CardRow;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -26,6 +27,14 @@ final class ApprovalRequestText {
   }
 
   List<String> lines(RunView view, OpenApproval request) {
+    return lines(view, request, NextCommand.reaches(view));
+  }
+
+  List<String> withoutCommands(RunView view, OpenApproval request) {
+    return lines(view, request, false);
+  }
+
+  private List<String> lines(RunView view, OpenApproval request, boolean commands) {
     ApprovalCard card =
         ApprovalCard.of(view, request, style.language(), it -> LocalTimes.in(it, style.zone()));
     List<String> lines = new ArrayList<>();
@@ -37,13 +46,20 @@ final class ApprovalRequestText {
     lines.add(INDENT + card.lead());
     card.changes().forEach(change -> lines.addAll(change(change)));
     for (ApprovalCard.Cleanup cleanup : card.cleanups()) {
-      lines.add(INDENT + TerminalText.line(cleanup.title() + " · " + cleanup.step().action()));
-      lines.addAll(values(cleanup.input()).lines(INDENT.repeat(3), style.color()));
+      if (style.details()) {
+        lines.add(INDENT + TerminalText.line(cleanup.title() + " · " + cleanup.step().action()));
+        lines.addAll(values(cleanup.input()).lines(INDENT.repeat(3), style.color()));
+      } else if (cleanup.always()) {
+        lines.add(INDENT + TerminalText.line(cleanup.title()));
+      }
     }
     card.scripts().forEach(script -> script.lines().forEach(line -> lines.add(INDENT + line)));
-
-    TextColumns table = WaitText.table(card.rows());
-    if (NextCommand.reaches(view)) {
+    TextColumns table =
+        WaitText.table(
+            card.rows().stream()
+                .filter(row -> style.details() || row.place() != CardRow.Place.DETAIL)
+                .toList());
+    if (commands) {
       addCommands(table, view, request);
     }
     lines.addAll(table.lines(INDENT, style.color()));
@@ -55,12 +71,19 @@ final class ApprovalRequestText {
     table.row(
         new Cell(Text.of("view.question.answer").in(language), TerminalColour.BOLD),
         Cell.of(approve));
-    table.row(
-        Cell.of(""),
-        Cell.of(
-            Text.of("view.question.offterminal", approve, ApprovalCard.digits(request))
-                .in(language)));
+    if (style.details()) {
+      table.row(
+          Cell.of(""),
+          Cell.of(
+              Text.of("view.question.offterminal", approve, ApprovalCard.digits(request))
+                  .in(language)));
+    }
     table.row(Cell.of(""), Cell.of(NextCommand.deny(view, request)));
+    if (!style.details()) {
+      table.row(
+          new Cell(Text.of("view.question.details").in(language), TerminalColour.BOLD),
+          Cell.of(NextCommand.show(view) + " --details"));
+    }
   }
 
   private List<String> change(AskedChange change) {
@@ -71,6 +94,13 @@ final class ApprovalRequestText {
             + " — "
             + TerminalText.line(change.riskAndUndo()));
     change.effects().forEach(it -> lines.add(INDENT.repeat(3) + "→ " + TerminalText.line(it)));
+    if (!style.details()) {
+      if (!change.caveat().isEmpty()) {
+        lines.add(INDENT.repeat(3) + change.caveat());
+      }
+      lines.addAll(values(change.tellingInput()).lines(INDENT.repeat(3), style.color()));
+      return lines;
+    }
     lines.add(
         INDENT.repeat(3)
             + change.details().stream()

@@ -80,7 +80,7 @@ final class NextCommand {
               Stream.of(Text.of("view.next.left-open").in(language)), commands.stream())
           .toList();
     }
-    return commands.isEmpty() ? List.of(Text.of("view.next.ended").in(language)) : commands;
+    return commands;
   }
 
   private Stream<String> fix(RunView view, FixOffer offer) {

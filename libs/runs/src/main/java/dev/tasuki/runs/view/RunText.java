@@ -59,6 +59,11 @@ public final class RunText {
     public Style(Locale language, boolean color, ZoneId zone) {
       this(language, color, zone, Integer.MAX_VALUE, false);
     }
+
+    /** Rewrites the times in a sentence, which are in UTC, for the reader. */
+    public String local(String times) {
+      return LocalTimes.in(times, zone);
+    }
   }
 
   public RunText(Style style) {
@@ -87,6 +92,34 @@ public final class RunText {
   public String approvalRequest(RunView view, OpenApproval request) {
     List<String> lines = new ArrayList<>(requests.lines(view, request));
     new LoopText(style).hint(view).ifPresent(lines::add);
+    return String.join("\n", lines) + "\n";
+  }
+
+  /** The same without commands, for a caller that says itself how to answer. */
+  public String approvalWithoutCommands(RunView view, OpenApproval request) {
+    return String.join("\n", requests.withoutCommands(view, request)) + "\n";
+  }
+
+  /** The title, which gives way to the state and the time on a narrow terminal. */
+  public String title(RunView view, Instant now, int columns) {
+    RunCard card = RunCard.of(view, language, style::local);
+    Duration took = Duration.between(view.start().at(), view.progress().ended().orElse(now));
+    String state = INDENT + state(card) + INDENT + StepTreeText.span(took);
+    String title =
+        WrappedText.cut(
+            TerminalText.line(card.title()), Math.max(1, columns - WrappedText.width(state)));
+    return TerminalColour.BOLD.write(title, style.color()) + state;
+  }
+
+  /** What follows the steps of a run that was followed to its end. The outcome comes last. */
+  public String result(RunView view) {
+    RunCard card = RunCard.of(view, language, style::local);
+    List<String> lines = new ArrayList<>(new LoopText(style).lines(view));
+    lines.addAll(extras(view, card));
+    lines.add("");
+    lines.addAll(head(view, card));
+    lines.add("");
+    lines.addAll(summary(view, card, Optional.empty()));
     return String.join("\n", lines) + "\n";
   }
 
@@ -135,17 +168,26 @@ public final class RunText {
     lines.add("");
     lines.add(TerminalColour.BOLD.write(Text.of("view.steps").in(language), style.color()));
     lines.addAll(tree.lines(view, now, at -> clock(view, at)));
-    lines.addAll(new RunExtrasText(style, language).lines(view, at -> clock(view, at)));
+    lines.addAll(extras(view, card));
+    return String.join("\n", lines) + "\n";
+  }
+
+  private List<String> extras(RunView view, RunCard card) {
+    List<String> lines =
+        new ArrayList<>(new RunExtrasText(style, language).lines(view, at -> clock(view, at)));
     if (!card.notes().isEmpty()) {
       lines.add("");
       lines.add(TerminalColour.BOLD.write(Text.of("view.notes").in(language), style.color()));
       card.notes().forEach(note -> lines.add(INDENT + TerminalText.line(note)));
     }
-    return String.join("\n", lines) + "\n";
+    return lines;
+  }
+
+  private String state(RunCard card) {
+    return ink(card).write("[" + card.status().words() + "]", style.color());
   }
 
   private List<String> head(RunView view, RunCard card) {
-    String state = card.status().words();
     String times =
         Text.of("view.started", DAY_AND_CLOCK.format(view.start().at().atZone(style.zone())))
                 .in(language)
@@ -162,7 +204,7 @@ public final class RunText {
     lines.add(
         TerminalColour.BOLD.write(TerminalText.line(card.title()), style.color())
             + INDENT
-            + ink(card).write("[" + state + "]", style.color()));
+            + state(card));
     lines.add(
         Text.of(
                 "view.head",
@@ -241,11 +283,10 @@ public final class RunText {
     if (!NextCommand.reaches(view)) {
       return table.lines("", style.color());
     }
-    List<String> waits = card.waits().stream().map(TerminalText::line).toList();
     rows(
         table,
         Text.of("view.waiting").in(language),
-        waits.isEmpty() ? List.of(Text.of("view.waiting.nobody").in(language)) : waits);
+        card.waits().stream().map(TerminalText::line).toList());
     rows(table, Text.of("view.next").in(language), next.of(view, yours));
     rows(
         table, Text.of("view.next.or").in(language), NextCommand.execution(view).stream().toList());

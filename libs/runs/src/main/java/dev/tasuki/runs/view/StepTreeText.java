@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The steps of a run for a terminal: as a tree, or one by one as the lines of a log. */
 public final class StepTreeText {
@@ -43,11 +44,41 @@ public final class StepTreeText {
   /** One step with its state, as a line of a log. */
   public String progress(RunView view, StepHeading heading) {
     String detail = detail(view, heading.step());
-    return INDENT.repeat(heading.depth() + 1)
-        + heading.text()
+    return heading.text()
         + " · "
         + Text.of("view.step." + heading.step().state().word()).in(language)
         + (detail.isEmpty() ? "" : ": " + detail);
+  }
+
+  /** One step as a row of a tree that changes, so its columns do not depend on the other rows. */
+  public String row(StepHeading heading, Instant now) {
+    StepView step = heading.step();
+    int widest =
+        Stream.of(StepState.PENDING, StepState.WAITING, StepState.RUNNING, StepState.SKIPPED)
+            .mapToInt(state -> TerminalText.width(state(state).text()))
+            .max()
+            .orElseThrow();
+    Cell state = state(step.state());
+    return INDENT
+        + state.ink().write(state.text(), style.color())
+        + " ".repeat(Math.max(1, widest + 2 - TerminalText.width(state.text())))
+        + timedTitle(heading, now);
+  }
+
+  public String faint(String text) {
+    return TerminalColour.FAINT.write(text, style.color());
+  }
+
+  private Cell state(StepState state) {
+    return new Cell(
+        mark(state) + " " + Text.of("view.step." + state.word()).in(language), ink(state));
+  }
+
+  private static String timedTitle(StepHeading heading, Instant now) {
+    String took = took(heading.step(), now);
+    return INDENT.repeat(heading.depth())
+        + heading.text()
+        + (took.isEmpty() || took.equals("0s") ? "" : " (" + took + ")");
   }
 
   /** On a narrow terminal without actions and times of day, each detail below its step. */
@@ -56,8 +87,7 @@ public final class StepTreeText {
     TextColumns narrow = new TextColumns();
     for (StepHeading heading : headings(view)) {
       StepView step = heading.step();
-      String word = Text.of("view.step." + step.state().word()).in(language);
-      Cell state = new Cell(mark(step.state()) + " " + word, ink(step.state()));
+      Cell state = state(step.state());
       String indent = INDENT.repeat(heading.depth());
       String took = took(step, now);
       String detail = detail(view, step);
@@ -68,8 +98,7 @@ public final class StepTreeText {
           Cell.of(step.started().map(clock).orElse("")),
           Cell.of(took),
           Cell.of(detail));
-      String time = took.isEmpty() || took.equals("0s") ? "" : " (" + took + ")";
-      narrow.row(state, Cell.of(indent + heading.text() + time));
+      narrow.row(state, Cell.of(timedTitle(heading, now)));
       if (!detail.isEmpty()) {
         narrow.row(Cell.of(""), new Cell(indent + INDENT + detail, TerminalColour.FAINT));
       }
@@ -77,7 +106,8 @@ public final class StepTreeText {
     return (wide.fits(INDENT, style.columns()) ? wide : narrow).lines(INDENT, style.color());
   }
 
-  private String detail(RunView view, StepView step) {
+  /** What is to be said of a step beside its state; often nothing. */
+  public String detail(RunView view, StepView step) {
     List<String> parts = new ArrayList<>();
     Text detail =
         style.details() ? step.detailText() : StepTitles.of(view).in(step.detailInWords());

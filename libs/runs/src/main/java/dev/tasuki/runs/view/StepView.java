@@ -41,6 +41,9 @@ public record StepView(
       Pattern.compile(
           "(?:^|/)(?:assert|choose|finish|foreach|parallel|run|set|steps|wait)-[0-9]+$");
 
+  private static final List<Text> BOOKKEEPING =
+      List.of(Text.of("guards.reading"), Text.of("run.preparing"), Text.of("evidence.storing"));
+
   public StepView {
     detailText = Text.beside(detail, detailText);
     // It comes from a history, and goes into web pages and terminals.
@@ -91,10 +94,14 @@ public record StepView(
     return UNNAMED.matcher(path).find();
   }
 
-  /** Its detail, unless that only quotes a condition of the runbook. */
+  /**
+   * Its detail, unless that only quotes a condition of the runbook, or tells of the bookkeeping
+   * around every step.
+   */
   public Text detailInWords() {
-    return Stream.of("run.since", "choice.because", "run.not-yet")
-            .anyMatch(key -> detailText.argumentOf(key, 0).isPresent())
+    return BOOKKEEPING.contains(detailText)
+            || Stream.of("run.since", "choice.because", "run.not-yet", "guards.queued")
+                .anyMatch(key -> detailText.argumentOf(key, 0).isPresent())
         ? Text.EMPTY
         : detailText;
   }

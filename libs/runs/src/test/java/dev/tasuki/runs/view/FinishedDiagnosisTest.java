@@ -35,7 +35,7 @@ class FinishedDiagnosisTest {
     assertThat(text(view, Locale.ENGLISH))
         .contains(
             "\nparameters: most=3 namespace=shop pods=a,b\n",
-            "Your next  ./tasuki fix 7f3ak29q5d   (node-replace)\nOr         " + COMMAND);
+            "Next     ./tasuki fix 7f3ak29q5d   (node-replace)\nOr       " + COMMAND);
     assertThat(text(view, Locale.JAPANESE))
         .contains("\nパラメーター: most=3 namespace=shop pods=a,b\n", COMMAND);
   }
@@ -43,9 +43,10 @@ class FinishedDiagnosisTest {
   @Test
   void oneThatFoundNothingToDoOrHasExecutedOffersNoCommand() {
     assertThat(text(diagnosis(RunState.NO_ACTION, Map.of()), Locale.ENGLISH))
-        .contains("namespace=shop", "nothing; the run is over");
+        .contains("namespace=shop")
+        .doesNotContain("Next", "Waits for");
     assertThat(text(diagnosis(RunState.DONE, Map.of("mode", "execute")), Locale.ENGLISH))
-        .contains("nothing; the run is over");
+        .doesNotContain("Next", "tasuki start");
   }
 
   @Test
@@ -71,7 +72,7 @@ class FinishedDiagnosisTest {
             Map.of("proposals", List.of(new RunProposal("other", new TreeMap<>(), stored))));
     assertThat(text(view, Locale.ENGLISH))
         .contains(
-            "Your next  ./tasuki fix 7f3ak29q5d   (other)",
+            "Next     ./tasuki fix 7f3ak29q5d   (other)",
             "./tasuki start other",
             "x' --mode execute")
         .doesNotContain("\u001b", "x…", "start node-replace");
@@ -103,7 +104,7 @@ class FinishedDiagnosisTest {
     Process shell = new ProcessBuilder("bash").start();
     try (OutputStream typed = shell.getOutputStream()) {
       typed.write(
-          shown.replace("Or         ./tasuki", "printf '%s\\0'").getBytes(StandardCharsets.UTF_8));
+          shown.replaceFirst("Or +./tasuki", "printf '%s\\\\0'").getBytes(StandardCharsets.UTF_8));
     }
     assertThat(new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
         .contains("\0-p\0text=" + value + "\0--reason=" + value + "\0--mode\0");
@@ -156,8 +157,7 @@ class FinishedDiagnosisTest {
       Inspect    kubectl describe Deployment/api -n shop
                  kubectl logs api-1 -c app -n shop
       Changed    nothing
-      Waits for  nobody
-      Your next  ./tasuki fix 7f3ak29q5d   (Roll back api)
+      Next       ./tasuki fix 7f3ak29q5d   (Roll back api)
       """)
         .doesNotContain(paragraph.english());
     assertThat(text(view, Locale.JAPANESE)).containsPattern("原因 +リビジョン 4 が");

@@ -10,9 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.terminal.WrappedText;
 import dev.tasuki.runs.view.parts.AskedField;
+import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.ExcludedApprover;
 import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.values.json.Json;
@@ -46,6 +48,26 @@ class RunTextTest {
   void theSameInJapaneseStandsInColumnsThoughItsCharactersAreWide() throws IOException {
     RunText text = new RunText(new RunText.Style(Locale.JAPANESE, false, ZoneId.of("Asia/Tokyo")));
     assertThat(text.render(asking(), List.of("replace"), NOW)).isEqualTo(golden("asking-ja.txt"));
+  }
+
+  @Test
+  void theDetailsOfARequestHaveItsInputsFactsAndIds() {
+    RunText text = new RunText(new RunText.Style(Locale.ENGLISH, false, ZoneOffset.UTC, 200, true));
+    assertThat(text.render(asking(), NOW))
+        .containsSubsequence("Undo: kubernetes.uncordon", "PT1M", "6c1f", "(as found)")
+        .contains("3fa91c0b3fa9 (revision 1)", "--digest 3fa91c0b3fa9");
+  }
+
+  @Test
+  void aChangeWithoutAPreviewShowsItsInputsButNoEmptyOnes() {
+    OpenApproval request = asking().open().approvals().getFirst();
+    SortedMap<String, Object> step = Json.tree(request.steps().getLast());
+    step.put("input", Map.of("instance", "i-0abc", "tags", List.of(), "note", "", "count", 0));
+    OpenApproval one =
+        request.covering(List.of(Json.convert(step, CoveredStep.class)), List.of(), List.of());
+    assertThat(english(ZoneOffset.UTC).approvalRequest(asking(), one))
+        .contains("i-0abc", "count", "No undo.")
+        .doesNotContain("tags", "note", "Cannot be undone");
   }
 
   @Test
@@ -84,10 +106,10 @@ class RunTextTest {
     String now =
         "paused: target prod-a is paused by ken since 2026: tasuki resume --all is no good. To go on: tasuki resume --target prod-a";
     assertThat(english(ZoneOffset.UTC).render(stopped(RunState.PAUSED, now), NOW))
-        .contains("Your next  ./tasuki resume --target prod-a\n")
+        .contains("Next       ./tasuki resume --target prod-a\n")
         .contains("a person who resumes");
     assertThat(english(ZoneOffset.UTC).render(stopped(RunState.PAUSED, "paused"), NOW))
-        .contains("Your next  ./tasuki freezes\n");
+        .contains("Next       ./tasuki freezes\n");
   }
 
   @Test
@@ -97,12 +119,12 @@ class RunTextTest {
                 .render(
                     stopped(RunState.HELD, "held", frozen(WayOn.RETRY, WayOn.PASS, WayOn.ABORT)),
                     NOW))
-        .contains("Your next  ./tasuki pass 7f3ak29q5d drain --reason TEXT\n")
+        .contains("Next       ./tasuki pass 7f3ak29q5d drain --reason TEXT\n")
         .contains("when the freeze ends");
     assertThat(
             english(ZoneOffset.UTC)
                 .render(stopped(RunState.HELD, "held", frozen(WayOn.RETRY, WayOn.ABORT)), NOW))
-        .contains("Your next  ./tasuki freezes   (nothing to do: drain goes on by itself");
+        .contains("Next       ./tasuki freezes   (nothing to do: drain goes on by itself");
   }
 
   @ParameterizedTest
@@ -132,7 +154,7 @@ class RunTextTest {
   @Test
   void whoMayNotAnswerIsToldSoInsteadOfGettingACommandThatWillBeRefused() {
     assertThat(english(ZoneOffset.UTC).render(asking(), List.of(), NOW))
-        .contains("Your next  ./tasuki show 7f3ak29q5d --watch   (you may not answer");
+        .contains("Next       ./tasuki show 7f3ak29q5d --watch   (you may not answer");
   }
 
   @Test
@@ -300,7 +322,7 @@ class RunTextTest {
   void outsideTextCannotSteerTheTerminal() {
     RunView view = view("\u001b[2Jnode\u0007 is\nnot\u202e ready", RunState.RUNNING);
     assertThat(english(ZoneOffset.UTC).render(view, NOW))
-        .contains("Wrong      \uFFFD[2Jnode\uFFFD is not\uFFFD ready\n");
+        .contains("Wrong    \uFFFD[2Jnode\uFFFD is not\uFFFD ready\n");
   }
 
   private static RunText english(ZoneId zone) {

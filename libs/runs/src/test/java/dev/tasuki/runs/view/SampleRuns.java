@@ -25,18 +25,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Runs as users see them, for tests of their texts. */
-final class SampleRuns {
-  static final Instant START = Instant.parse("2026-11-22T03:00:00Z");
-  static final Instant NOW = START.plusSeconds(125);
-  static final String DIGEST = "sha256:" + "3fa91c0b".repeat(8);
+public final class SampleRuns {
+  public static final Instant START = Instant.parse("2026-11-22T03:00:00Z");
+  public static final Instant NOW = START.plusSeconds(125);
+  public static final String DIGEST = "sha256:" + "3fa91c0b".repeat(8);
 
   private SampleRuns() {}
 
-  static RunView view(String wrong, RunState state) {
+  public static RunView view(String wrong, RunState state) {
     return view(wrong, state, List.of(), "looks at the fleet", List.of(), List.of(), List.of());
   }
 
-  static RunView asking() {
+  public static RunView asking() {
     OpenApproval request =
         new SampleRequest(
                 "replace",
@@ -109,7 +109,7 @@ final class SampleRuns {
                 Text.EMPTY)));
   }
 
-  static RunView held() {
+  public static RunView held() {
     RunChange cordon =
         new RunChange(
             "cordon",
@@ -156,7 +156,7 @@ final class SampleRuns {
             step("drain", 0, "action", "", "kubernetes.drain-node", 71, 4500, 1)));
   }
 
-  static StepView step(
+  public static StepView step(
       String path,
       int depth,
       String kind,
@@ -179,7 +179,7 @@ final class SampleRuns {
         Text.EMPTY);
   }
 
-  static RunView view(
+  public static RunView view(
       String wrong,
       RunState state,
       List<RunChange> changes,
@@ -229,7 +229,7 @@ final class SampleRuns {
             List.of()));
   }
 
-  static SortedMap<String, Object> sorted(String... pairs) {
+  public static SortedMap<String, Object> sorted(String... pairs) {
     SortedMap<String, Object> map = new TreeMap<>();
     for (int i = 0; i < pairs.length; i += 2) {
       map.put(pairs[i], pairs[i + 1]);

@@ -91,15 +91,15 @@ public final class ApprovalRequestMessage {
     if (title.length() > Block.Header.LONGEST) {
       blocks.add(Block.Section.of(SlackText.line(card.headline(), 2 * LONGEST)));
     }
-    blocks.addAll(Lines.sections(why(view)));
     Lines.section(CardLines.warnings(card), language, LONGEST_BESIDE).ifPresent(blocks::add);
-    String subject = String.join("\n", CardLines.of(card.rows(CardRow.Place.SUBJECT)));
-    // A window may have several approval requests, and Slack takes an id once.
-    blocks.add(whole ? Block.Section.of(subject) : Block.Named.section(TARGET, subject));
     blocks.add(Block.Section.of(card.changes().isEmpty() ? card.lead() : "*" + card.lead() + "*"));
     List<Block> last = new ArrayList<>();
     Lines.section(new StepLines(language).cleanups(card, whole), language, LONGEST_BESIDE)
         .ifPresent(last::add);
+    last.addAll(Lines.sections(why(view)));
+    String subject = String.join("\n", CardLines.of(card.rows(CardRow.Place.SUBJECT)));
+    // A window may have several approval requests, and Slack takes an id once.
+    last.add(whole ? Block.Section.of(subject) : Block.Named.section(TARGET, subject));
     last.addAll(Lines.sections(deciding(view, request, card, whole)));
     last.add(buttons(view, request, whole));
     last.add(Block.Context.of(smallPrint(view, whole)));

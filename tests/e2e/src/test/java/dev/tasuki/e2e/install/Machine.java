@@ -157,7 +157,9 @@ final class Machine {
         new ProcessBuilder(asUser(List.of("script", "-qefc", "exec " + here(line), "/dev/null")))
             .directory(root.resolve("home").toFile());
     builder.environment().putAll(environment);
-    builder.environment().putAll(Map.of("SHELL", "/bin/sh", "NO_COLOR", "1", "COLUMNS", "200"));
+    builder
+        .environment()
+        .putAll(Map.of("SHELL", "/bin/sh", "TERM", "xterm", "NO_COLOR", "1", "COLUMNS", "200"));
     builder.environment().remove("XDG_CACHE_HOME");
     return new TerminalSession(builder, root.resolve(UUID.randomUUID() + ".log"));
   }

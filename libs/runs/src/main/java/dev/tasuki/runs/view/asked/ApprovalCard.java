@@ -43,6 +43,7 @@ public record ApprovalCard(
     List<CardRow> rows)
     implements AskedCard {
   private static final int CHIEF_EFFECTS = 3;
+  private static final int NAMED_CHANGES = 4;
   private static final int NAMED_FILES = 10;
 
   /**
@@ -69,9 +70,7 @@ public record ApprovalCard(
     LoopRows loops = new LoopRows(request, language);
     boolean sameDryRun = dryRuns(request, language).size() == 1;
     List<ShownScript> scripts = scripts(run, request, language);
-    return new ApprovalCard(
-        request.ask(),
-        Text.of(request.steps().isEmpty() ? "asked.lead.none" : "asked.lead").in(language),
+    List<AskedChange> changes =
         request.steps().stream()
             .map(
                 step ->
@@ -83,10 +82,14 @@ public record ApprovalCard(
                             times)
                         .forItems(
                             run.leftOut().isPresent() ? loops.itemsLike(step.path()) : 1, language))
-            .toList(),
+            .toList();
+    return new ApprovalCard(
+        request.ask(),
+        Text.of(request.steps().isEmpty() ? "asked.lead.none" : "asked.lead").in(language),
+        changes,
         request.asides().stream().map(aside -> cleanup(run, aside, language)).toList(),
         ScriptCard.of(scripts, language),
-        rowsOf(run, request, scripts, language, times));
+        rowsOf(run, request, changes, scripts, language, times));
   }
 
   private static List<ShownScript> scripts(RunView run, OpenApproval request, Locale language) {
@@ -114,6 +117,23 @@ public record ApprovalCard(
     return steps;
   }
 
+  /** Empty if there is only one change, whose own line says as much. */
+  private static String withoutUndo(List<AskedChange> changes, Locale language) {
+    List<String> titles =
+        riskiestFirst(changes).stream()
+            .filter(change -> changes.size() > 1 && change.isFinal())
+            .map(AskedChange::title)
+            .distinct()
+            .toList();
+    String named =
+        String.join(
+            Text.of("view.change.between").in(language),
+            titles.stream().limit(NAMED_CHANGES).toList());
+    return titles.size() > NAMED_CHANGES
+        ? Text.of("view.items.names", named, titles.size() - NAMED_CHANGES).in(language)
+        : named;
+  }
+
   /** Empty unless a script runs a file whose content the request cannot show. */
   private static String unpinned(List<ShownScript> scripts, Locale language) {
     List<String> files =
@@ -136,6 +156,7 @@ public record ApprovalCard(
   private static List<CardRow> rowsOf(
       RunView run,
       OpenApproval request,
+      List<AskedChange> changes,
       List<ShownScript> scripts,
       Locale language,
       UnaryOperator<String> times) {
@@ -147,6 +168,7 @@ public record ApprovalCard(
             .map(StepTitles.of(run)::in)
             .map(it -> it.in(language, times))
             .toList());
+    rows.add(WARNING, "no-undo", withoutUndo(changes, language));
     rows.add(WARNING, "unpinned", unpinned(scripts, language));
     rows.add(SUBJECT, "target", run.target().name() + " · " + run.target().environment());
     rows.add(SUBJECT, "risk", ChangeWords.risk(request.risk(), language));

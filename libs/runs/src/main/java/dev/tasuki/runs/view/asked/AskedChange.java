@@ -69,7 +69,9 @@ public record AskedChange(
         summary.isEmpty()
             ? List.of(Text.of("asked.unforeseen.titled", title).in(language))
             : summary,
-        summary.isEmpty() ? ScriptCard.otherInputs(step.action(), step.input()) : sentByCall(step),
+        summary.isEmpty()
+            ? filled(ScriptCard.otherInputs(step.action(), step.input()))
+            : sentByCall(step),
         ChangeWords.risk(step.risk(), language),
         ChangeWords.riskTellsUndo(step.risk(), step.undoText())
             ? ""
@@ -110,6 +112,13 @@ public record AskedChange(
     return facts;
   }
 
+  /** Whether it changes something that no undo takes back. */
+  boolean isFinal() {
+    return step.risk() != Risk.READ
+        && !ChangeWords.canBeUndone(step.undoText())
+        && step.undoText().argumentOf("undo.not-needed", 0).isEmpty();
+  }
+
   /** Its risk, and whether it can be undone. */
   public String riskAndUndo() {
     return undo.isEmpty() ? risk : risk + " · " + undo;
@@ -129,7 +138,14 @@ public record AskedChange(
       params.forEach((name, value) -> named.put(String.valueOf(name), value));
       return named;
     }
-    return CALLS.stream().anyMatch(key -> hasEffect(step, key)) ? step.input() : Map.of();
+    return CALLS.stream().anyMatch(key -> hasEffect(step, key)) ? filled(step.input()) : Map.of();
+  }
+
+  /** Without empty texts, lists and mappings, which the details have. */
+  private static Map<String, Object> filled(Map<String, Object> input) {
+    Map<String, Object> filled = new TreeMap<>(input);
+    filled.values().removeIf(value -> List.of("", List.of(), Map.of()).contains(value));
+    return filled;
   }
 
   private static boolean hasEffect(CoveredStep step, String key) {

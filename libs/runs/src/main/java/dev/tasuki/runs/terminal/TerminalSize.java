@@ -1,12 +1,38 @@
-package dev.tasuki.configuration.installation;
+package dev.tasuki.runs.terminal;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The size of a terminal, in characters. */
 public record TerminalSize(int rows, int columns) {
+  /** For a terminal that does not tell its size. */
+  public static final TerminalSize USUAL = new TerminalSize(24, 80);
+
+  /** The size at each moment. {@code COLUMNS} can narrow it. */
+  public static Supplier<TerminalSize> followed(Map<String, String> environment) {
+    int most = columns(environment, false);
+    return new Supplier<>() {
+      /** Each look starts a process. */
+      private static final Duration FRESH = Duration.ofMillis(200);
+
+      private TerminalSize size = USUAL;
+      private long due = System.nanoTime();
+
+      @Override
+      public synchronized TerminalSize get() {
+        if (System.nanoTime() - due >= 0) {
+          size = ofThisProcess().orElse(USUAL);
+          due = System.nanoTime() + FRESH.toNanos();
+        }
+        return new TerminalSize(size.rows(), Math.min(size.columns(), most));
+      }
+    };
+  }
+
   /** Of the terminal at this process's standard input; empty if stty does not tell. */
   public static Optional<TerminalSize> ofThisProcess() {
     try {
