@@ -350,7 +350,7 @@ class CallsForUsersTest {
       assertThat(fixture.question().toString())
           .contains("prod-a · production", "1 of @leads, 2 of @sre-oncall")
           .contains("*Approved by:* aiko (1 of 3) · *Still needs:* 1 of @leads, 1 of @sre-oncall")
-          .contains("asked before:*\n• the instance is another one")
+          .contains("asked before:* the instance is another one")
           .contains("disruptive · *Dry run:* full", "disruptive · No undo. It is gone.")
           .contains("*To approve:* type", "tasuki.approve-typed");
     }

@@ -236,7 +236,12 @@ final class AskedCardLayoutsTest {
                                     ShownScript.pending("${steps.a.stdout}")))),
                         new TreeMap<>(
                             Map.of(
-                                "place", "app-" + host + ":22", "identity", "deploy (sudo root)")),
+                                "place",
+                                "app-" + host + ":22",
+                                "identity",
+                                "deploy (sudo root)",
+                                "details",
+                                "directory: /srv")),
                         List.of("runs a script"),
                         "none",
                         Fidelity.NONE,
@@ -295,6 +300,23 @@ final class AskedCardLayoutsTest {
 
     shown.forEach((name, text) -> assertThat(text).as(name).contains(label, files));
     assertThat(rowsOf(waitingFor("questions", REQUEST), language)).doesNotContain(label);
+  }
+
+  @Test
+  void whereAScriptRunsIsShownWithoutTheDetails() {
+    RunText brief = new RunText(new RunText.Style(Locale.ENGLISH, false, ZoneOffset.UTC));
+    assertThat(brief.render(askingForScript("rm -r cache", 1), ASKED))
+        .contains("rm -r cache", "app-0:22", "directory: /srv", "start-the-old-one");
+  }
+
+  @Test
+  void aRequestBeginsWithWhatCannotBeUndoneAndWhatChanges() {
+    forUsers(waitingFor("questions", REQUEST), Locale.ENGLISH)
+        .forEach(
+            (name, shown) ->
+                assertThat(shown)
+                    .as(name)
+                    .containsSubsequence("Cannot be undone", "Delete an object", "evicts 7 pods"));
   }
 
   @Test

@@ -16,7 +16,7 @@ public record TerminalSize(int rows, int columns) {
   public static Supplier<TerminalSize> followed(Map<String, String> environment) {
     int most = columns(environment, false);
     return new Supplier<>() {
-      /** Each look starts a process. */
+      // Each look starts a process.
       private static final Duration FRESH = Duration.ofMillis(200);
 
       private TerminalSize size = USUAL;

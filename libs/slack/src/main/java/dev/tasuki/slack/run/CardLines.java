@@ -15,12 +15,20 @@ final class CardLines {
 
   private CardLines() {}
 
-  /** Each as a list. Their times stay as they are, since two of them may differ by a second. */
+  /**
+   * Each as a line or a list. Their times stay as they are, since two of them may differ by a
+   * second.
+   */
   static List<String> warnings(AskedCard card) {
     List<String> lines = new ArrayList<>();
     for (CardRow row : card.rows(CardRow.Place.WARNING)) {
-      lines.add("*" + row.label() + ":*");
-      row.lines().forEach(line -> lines.add("• " + SlackText.line(line, LONGEST)));
+      String label = "*" + row.label() + ":*";
+      if (row.lines().size() == 1) {
+        lines.add(label + " " + SlackText.line(row.text(), LONGEST));
+      } else {
+        lines.add(label);
+        row.lines().forEach(line -> lines.add("• " + SlackText.line(line, LONGEST)));
+      }
     }
     return lines;
   }

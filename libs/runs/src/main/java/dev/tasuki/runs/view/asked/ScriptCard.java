@@ -140,14 +140,15 @@ public record ScriptCard(String title, List<Listing> listings) {
     for (String fact : List.of(RunScript.PLACE, RunScript.IDENTITY)) {
       values.computeIfAbsent(fact, _ -> step.facts().get(fact));
     }
-    if (step.facts().get(RunScript.DETAILS) instanceof Map<?, ?> details) {
-      details.forEach(values::putIfAbsent);
-    }
     List<String> lines = new ArrayList<>();
     values.forEach(
         (name, value) ->
             lines.add(
                 name + ": " + pending(value, language).orElse(VisibleText.of(value.toString()))));
+    // A worker reports them as one text, such as the image or the working directory.
+    if (step.facts().get(RunScript.DETAILS) instanceof String details && !details.isEmpty()) {
+      lines.add(VisibleText.of(details));
+    }
     return lines;
   }
 
