@@ -302,7 +302,12 @@ final class AskedCardLayoutsTest {
                                     ShownScript.pending("${steps.a.stdout}")))),
                         new TreeMap<>(
                             Map.of(
-                                "place", "app-" + host + ":22", "identity", "deploy (sudo root)")),
+                                "place",
+                                "app-" + host + ":22",
+                                "identity",
+                                "deploy (sudo root)",
+                                "details",
+                                "directory: /srv")),
                         List.of("runs a script"),
                         "none",
                         Fidelity.NONE,
@@ -364,6 +369,23 @@ final class AskedCardLayoutsTest {
   }
 
   @Test
+  void whereAScriptRunsIsShownWithoutTheDetails() {
+    RunText brief = new RunText(new RunText.Style(Locale.ENGLISH, false, ZoneOffset.UTC));
+    assertThat(brief.render(askingForScript("rm -r cache", 1), ASKED))
+        .contains("rm -r cache", "app-0:22", "directory: /srv", "start-the-old-one");
+  }
+
+  @Test
+  void aRequestBeginsWithWhatCannotBeUndoneAndWhatChanges() {
+    forUsers(waitingFor("questions", REQUEST), Locale.ENGLISH)
+        .forEach(
+            (name, shown) ->
+                assertThat(shown)
+                    .as(name)
+                    .containsSubsequence("Cannot be undone", "Delete an object", "evicts 7 pods"));
+  }
+
+  @Test
   void theChannelShowsAScriptWholeOrSaysThatItDoesNot() {
     for (int lines : List.of(3, 6_000)) {
       RunView run = askingForScript("echo step\n".repeat(lines), 50);
@@ -394,7 +416,9 @@ final class AskedCardLayoutsTest {
   private static Map<String, String> forUsers(RunView run, Locale language) {
     return Map.of(
         "terminal",
-        bare(new RunText(new RunText.Style(language, false, ZoneOffset.UTC)).render(run, ASKED)),
+        bare(
+            new RunText(new RunText.Style(language, false, ZoneOffset.UTC, Integer.MAX_VALUE, true))
+                .render(run, ASKED)),
         "Slack",
         bare(Json.write(slack(run, language))),
         "console",
