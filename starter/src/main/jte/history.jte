@@ -16,11 +16,13 @@
   </form>
   <div class="stack">
     @template.charts(words = words, page = page)
+    @template.delayed.card(words = words, starts = page.delayed())
     <section class="card">
       <h2>${words.text("web.runs")} @if(page.runs().value().isPresent())<span class="count">${page.runs().value().get().all()}</span>@endif</h2>
       @template.parts.unknown(words = words, reading = page.runs())
       @for(var runs : page.runs().value().stream().toList())
         @if(runs.cut())<p class="row late">${words.text("web.history.cut")}</p>@endif
+        @if(runs.unread() > 0)<p class="row late">${words.text("search.unread", runs.unread())}</p>@endif
         @for(var one : runs.page())
           !{var run = one.run(); var tone = Tone.ofRun(run.shownState(), run.mode());}
           <div class="row">

@@ -1,3 +1,4 @@
+@import dev.tasuki.protocol.api.DelayedStart
 @import dev.tasuki.protocol.plan.PlanCard
 @import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Tone
@@ -72,10 +73,13 @@
       <p><strong>${card.where()}</strong></p>
       <dl class="properties">
         <dt>${words.text("web.mode")}</dt><dd>${words.mode(page.request().mode().orElse(""))}</dd>
+        @if(page.at().isPresent())<dt>${words.text("delayed.field")}</dt><dd>${DelayedStart.time(page.at().get(), words.zone())}</dd>@endif
+        @if(page.request().drill().orElse(false))<dt>${words.text("web.incident.drill")}</dt><dd>${words.text("web.bool.true")}</dd>@endif
         @if(page.request().reason().isPresent())<dt>${words.text("web.reason")}</dt><dd>${page.request().reason().get()}</dd>@endif
         @if(page.request().incident().isPresent())<dt>${words.text("web.incident")}</dt><dd>${page.request().incident().get()}</dd>@endif
       </dl>
       @template.parts.values(words = words, values = new TreeMap<String, Object>(card.parameters()))
+      @if(page.at().isPresent())<p class="muted">${words.text("delayed.about")}</p>@endif
       @template.parts.form(visit = visit, form = page.start())
       @template.parts.form(visit = visit, form = page.edit())
     </aside>

@@ -35,12 +35,14 @@
       @if(!visit.query().get("item").isEmpty())<p class="banner busy"><span>${words.text("web.items.one")} <a href="${PagePaths.run(run.id())}">${words.text("web.items.back")}</a></span></p>@endif
       <div id="asked" class="stack" data-live data-shown="${page.shown()}">@template.run.asked(visit = visit, page = page)</div>
       <div id="loops" class="stack" data-live>@template.run.loops(visit = visit, run = run)</div>
+      <div id="tables" class="stack" data-live>@template.run.tables(words = words, run = run)</div>
       <div id="record" class="stack" data-live>@template.run.record(words = words, run = run, told = told)</div>
       <div id="output" data-live>@template.run.output(words = words, page = page)</div>
       <div id="steps" data-live>@template.run.steps(words = words, page = page, told = told)</div>
     </div>
     <aside class="stack">
       <div id="facts" data-live>@template.run.facts(visit = visit, page = page)</div>
+      <div id="again" data-live>@if(page.offersAgain())<a class="button" href="${PagePaths.again(run.runbook(), run.id())}">${words.text("again.button")}</a>@endif</div>
       <div id="controls" data-live>@template.parts.actions(visit = visit, forms = page.controls())</div>
       <div id="standing" data-live>@if(page.offersStanding())<a class="button" href="${PagePaths.standingRequest(run.id())}">${words.text("web.standing.request")}</a>@endif</div>
     </aside>

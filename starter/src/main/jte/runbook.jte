@@ -1,3 +1,4 @@
+@import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.runbook.RunbookScreen
@@ -14,13 +15,27 @@
     </div>
   </header>
   <div class="columns aside-first wide-aside">
-    <section class="card">
-      <h2>${words.text("web.flow")}</h2>
-      <div class="canvas" tabindex="0" role="group" aria-label="${words.text("web.flow")}">@template.flow(words = words, nodes = page.flow())</div>
-    </section>
+    <div class="stack">
+      @template.runbook.upcoming(visit = visit, activity = page.activity())
+      @template.runbook.runs(words = words, runbook = runbook.id(), activity = page.activity())
+      <section class="card">
+        <h2>${words.text("web.flow")}</h2>
+        <div class="canvas" tabindex="0" role="group" aria-label="${words.text("web.flow")}">@template.flow(words = words, nodes = page.flow())</div>
+      </section>
+    </div>
     <aside class="card">
       <h2>${words.text("web.runbook.start")}</h2>
-      <div class="pad">@template.parts.form(visit = visit, form = page.start())</div>
+      <div class="pad stack">
+        @for(var repeated : page.repeated().stream().toList())
+          <p><a href="${PagePaths.run(repeated.of())}">${words.text("again.filled-in")}</a></p>
+          @for(var difference : repeated.differences())<p class="banner waiting">${words.said(difference)}</p>@endfor
+        @endfor
+        @if(page.start().isPresent())
+          @template.parts.form(visit = visit, form = page.start().get())
+        @else
+          <p class="muted">${words.text("start.nowhere", runbook.id())}</p>
+        @endif
+      </div>
     </aside>
   </div>
 `)

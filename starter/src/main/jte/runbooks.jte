@@ -14,6 +14,7 @@
     <button class="button">@template.parts.icon(name = "search")${words.text("web.search")}</button>
   </form>
   <p class="muted">${words.text(page.found().isEmpty() ? "web.runbooks.none" : page.nearest() ? "web.runbooks.nearest" : "web.runbooks.found", page.found().size())}</p>
+  @if(page.hidden() > 0)<p class="muted"><a href="${visit.with("all", 1)}">${words.text("web.runbooks.hidden", page.hidden())}</a></p>@endif
   <div class="tiles">
     @for(var found : page.found())
       <a class="card pad" href="${PagePaths.runbook(found.runbook().id())}${incident.isEmpty() ? "" : "?incident=" + WebUi.encoded(incident)}">

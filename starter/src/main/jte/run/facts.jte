@@ -1,3 +1,4 @@
+@import dev.tasuki.runs.view.ResultTable
 @import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.run.RunScreen
@@ -33,8 +34,8 @@
   @if(!run.start().parameters().isEmpty())
     <details class="more" id="parameters"><summary>${words.text("web.parameters")}</summary>@template.parts.values(words = words, values = words.parameters(run.start().parameters()))</details>
   @endif
-  @if(!run.results().outputs().isEmpty())
-    <details class="more" id="outputs"><summary>${words.text("view.outputs")}</summary>@template.parts.values(words = words, values = run.results().outputs())</details>
+  @if(!ResultTable.others(run.results().outputs()).isEmpty())
+    <details class="more" id="outputs"><summary>${words.text("view.outputs")}</summary>@template.parts.values(words = words, values = ResultTable.others(run.results().outputs()))</details>
   @endif
   <div class="links">
     @if(!page.temporalUi().isEmpty())<a href="${page.temporalUi()}" rel="noreferrer">@template.parts.icon(name = "out")${words.text("web.run.temporal")}</a>@endif

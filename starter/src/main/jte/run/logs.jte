@@ -5,6 +5,7 @@
 @import dev.tasuki.starter.console.run.StepRow
 @param PageWords words
 @param OutputScreen output
+@param boolean searched = false
 @for(var log : output.logs())
   <div class="row">
     <div class="grow script-log">
@@ -12,7 +13,7 @@
         <span title="${log.step()}"><strong>${StepRow.title(output.run(), log.step(), words.language())}</strong></span>
         <span>${log.place()}</span>
         <span class="muted">@template.parts.time(words = words, at = log.started())</span>
-        @if(output.isShortened(log))<span><a href="${PagePaths.run(output.run().id())}/output?log=${log.id()}">${words.text("web.output.whole")}</a></span>@endif
+        @if(searched || output.isShortened(log))<span><a href="${PagePaths.run(output.run().id())}/output?log=${log.id()}">${words.text("web.output.whole")}</a></span>@endif
       </p>
       @if(!log.lines().isEmpty())
         <pre>@for(var line : output.lines(log))<span class="${line.channel() == OutputChannel.STDERR ? "stderr" : null}" title="${line.channel() == OutputChannel.STDERR ? "stderr" : null}">${line.text() + "\n"}</span>@endfor</pre>
@@ -25,5 +26,5 @@
     </div>
   </div>
 @else
-  <p class="row muted">${words.text("web.output.none")}</p>
+  <p class="row muted">${words.text(searched ? "web.output.not-found" : "web.output.none")}</p>
 @endfor

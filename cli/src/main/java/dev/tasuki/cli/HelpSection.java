@@ -73,6 +73,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
+import dev.tasuki.cli.run.DelayedCommand;
+import dev.tasuki.cli.run.LogsCommand;
+import dev.tasuki.cli.run.RerunCommand;
 
 /** The commands of {@code tasuki} by reader, in the order of its help. Add a new command here. */
 public enum HelpSection {
@@ -84,8 +87,11 @@ public enum HelpSection {
       DescribeCommand.class,
       PlanCommand.class,
       StartCommand.class,
+      RerunCommand.class,
+      DelayedCommand.class,
       RunsCommand.class,
       ShowCommand.class,
+      LogsCommand.class,
       ApproveCommand.class,
       DenyCommand.class,
       AnswerCommand.class,

@@ -38,10 +38,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import dev.tasuki.starter.delayed.DelayedStartWorkflow;
+import dev.tasuki.starter.delayed.DueStarts;
+import dev.tasuki.starter.delayed.TemporalDelays;
 
 /**
  * What the starter does unasked: it keeps the schedules, and works on them, on call-backs, on
- * drills and on the diagnoses of incidents once there are any.
+ * delayed starts, on drills and on the diagnoses of incidents once there are any.
  */
 @Context
 final class StarterWorker {
@@ -56,6 +59,7 @@ final class StarterWorker {
   private final ScheduleKeeper keeper;
   private final ScheduleWatch watch;
   private final TemporalIncidents incidents;
+  private final TemporalDelays delays;
   private final Supplier<WorkerFactory> factory;
   private volatile Optional<WorkerFactory> workers = Optional.empty();
 
@@ -71,7 +75,10 @@ final class StarterWorker {
       Provider<Callbacks> callbacks,
       Provider<DrillControl> drills,
       TemporalIncidents incidents,
-      Provider<IncidentDiagnoses> diagnoses) {
+      Provider<IncidentDiagnoses> diagnoses,
+      TemporalDelays delays,
+      Provider<DueStarts> delayed) {
+    this.delays = delays;
     this.incidents = incidents;
     this.hasWork =
         () ->
@@ -90,7 +97,8 @@ final class StarterWorker {
                 checks.get(),
                 callbacks.get(),
                 drills.get(),
-                diagnoses.get());
+                diagnoses.get(),
+                delayed.get());
   }
 
   private static WorkerFactory factory(
@@ -116,6 +124,7 @@ final class StarterWorker {
         NightlyReadiness.class,
         CallbackWorkflow.Following.class,
         DrillsOfTarget.class,
+        DelayedStartWorkflow.Waiting.class,
         DiagnosesWorkflow.Passing.class);
     worker.registerActivitiesImplementations(steps);
     return factory;
@@ -133,6 +142,9 @@ final class StarterWorker {
       }
       keeper.keep(this::poll);
       watch.look();
+      if (workers.isEmpty() && delays.countWaiting() > 0) {
+        poll();
+      }
     } catch (RunbookException | StatusRuntimeException e) {
       LOG.warn("schedules and call-backs wait for Temporal: {}", e.getMessage());
     } catch (RuntimeException e) {

@@ -74,6 +74,11 @@ public final class RecordingRun implements DynamicWorkflow {
     }
 
     @Override
+    public List<String> objects() {
+      return List.of();
+    }
+
+    @Override
     public Rerun failedItems() {
       return new Rerun(view().id(), new TreeMap<>(), List.of(), List.of(), 0, List.of());
     }

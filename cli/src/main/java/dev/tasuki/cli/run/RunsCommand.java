@@ -28,6 +28,15 @@ public final class RunsCommand extends ServerCommand {
       description = "Only runs on this cluster or account.")
   @Nullable String target;
 
+  @Option(names = "--runbook", paramLabel = "ID", description = "Only runs of this runbook.")
+  @Nullable String runbook;
+
+  @Option(
+      names = "--object",
+      paramLabel = "NAME",
+      description = "Only runs that were about this host, node, workload or other object.")
+  @Nullable String object;
+
   @Option(
       names = "--person",
       paramLabel = "P",
@@ -53,6 +62,8 @@ public final class RunsCommand extends ServerCommand {
     List<String> query = new ArrayList<>();
     add(query, "state", state);
     add(query, "target", target);
+    add(query, "runbook", runbook);
+    add(query, "object", object);
     add(query, "person", person);
     add(query, "since", since);
     add(query, "until", until);
@@ -75,6 +86,14 @@ public final class RunsCommand extends ServerCommand {
         .headers()
         .firstValue(RunSummary.MISSING_ATTRIBUTE)
         .ifPresent(name -> terminal().complain(text("cli.runs.missing", TerminalText.line(name))));
+    reply
+        .headers()
+        .firstValueAsLong(RunSummary.UNREAD)
+        .ifPresent(runs -> terminal().complain(text("search.unread", runs)));
+    reply
+        .headers()
+        .firstValueAsLong(RunSummary.SEARCHED)
+        .ifPresent(runs -> terminal().complain(text("cli.runs.cut", runs)));
     if (output == Output.json) {
       terminal().print(reply.json() + "\n");
       return ExitCode.DONE;

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import java.nio.charset.StandardCharsets;
 
 @Command(name = "show", description = "Shows a run's state, its changes and what to do next.")
 public final class ShowCommand extends OneRunCommand {
@@ -47,8 +48,16 @@ public final class ShowCommand extends OneRunCommand {
       description = "Shows the steps of this loop item, by its name or its path.")
   String item = "";
 
+  @Option(names = "--csv", paramLabel = "OUTPUT", description = "Prints this output, a list, as CSV.")
+  String csv = "";
+
   @Override
   public ExitCode execute() {
+    if (!csv.isEmpty()) {
+      byte[] table = api().bytes(RunPaths.whole(run) + "/tables/" + Api.encoded(csv));
+      terminal().print(new String(table, StandardCharsets.UTF_8));
+      return ExitCode.DONE;
+    }
     if (items || !state.isEmpty()) {
       listItems();
       return ExitCode.DONE;

@@ -41,6 +41,12 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import dev.tasuki.protocol.api.DelayedStart;
+import dev.tasuki.protocol.api.DelayedStartRequest;
+import dev.tasuki.protocol.api.RepeatedStart;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.starter.run.StartChoices;
 
 /** Records what Slack asked for; refuses who is not on call, as a run would. */
 final class RecordingRunService implements RunService {
@@ -63,6 +69,10 @@ final class RecordingRunService implements RunService {
   volatile List<OpenRun> open = List.of();
   volatile Supplier<List<OpenFailure>> failures = List::of;
   volatile List<Pause> pauses = List.of();
+  volatile StartChoices startable =
+      new StartChoices(List.of("prod-a", "prod-b"), List.of(Mode.values()));
+  volatile Optional<RepeatedStart> repetition = Optional.empty();
+  final List<DelayedStart> delayed = new CopyOnWriteArrayList<>();
   volatile Optional<ReviewView> review = Optional.empty();
   final List<String> shown = new CopyOnWriteArrayList<>();
   volatile Runnable beforePage = () -> {};
@@ -73,6 +83,51 @@ final class RecordingRunService implements RunService {
     requestIds.add(id);
     starts.add(request);
     return new StartAnswer(Views.RUN, false, new Links("t", "a"), List.of());
+  }
+
+  @Override
+  public StartChoices startable(Person person, RunbookDefinition runbook) {
+    return startable;
+  }
+
+  @Override
+  public RepeatedStart repetition(Person person, String run) {
+    return repetition.orElseThrow();
+  }
+
+  @Override
+  public boolean offersAgain(Person person, RunView run) {
+    return repetition.isPresent();
+  }
+
+  @Override
+  public DelayedStart startLater(Person person, DelayedStartRequest request, String id) {
+    orders.add(request);
+    delayed.add(
+        new DelayedStart(
+            "abcdefghij",
+            Views.RUN,
+            request.start().runbook(),
+            view.target(),
+            request.start().mode().orElse("dry-run"),
+            request.start().parameters(),
+            "",
+            person.name(),
+            request.at(),
+            DelayedStart.State.WAITING,
+            "",
+            Text.EMPTY));
+    return delayed.getLast();
+  }
+
+  @Override
+  public List<DelayedStart> delayedStarts(Person person) {
+    return delayed;
+  }
+
+  @Override
+  public Answer cancelDelayed(Person person, String id) {
+    return new Answer(delayed.removeIf(it -> it.id().equals(id)), Text.literal("Cancelled " + id));
   }
 
   @Override

@@ -12,6 +12,7 @@ enum AgentTool {
   PLAN,
   DIAGNOSE,
   PROPOSE,
+  RUN_AGAIN,
   GET_RUN,
   LIST_OPEN,
   GET_INCIDENT,
@@ -28,6 +29,7 @@ enum AgentTool {
       case SEARCH_RUNBOOKS, DESCRIBE_RUNBOOK -> List.of(UserCommand.FIND_RUNBOOKS);
       case PLAN -> List.of(UserCommand.PLAN);
       case DIAGNOSE, PROPOSE -> List.of(UserCommand.START);
+      case RUN_AGAIN -> List.of(UserCommand.RERUN);
       case GET_RUN -> List.of(UserCommand.SHOW_RUN);
       case LIST_OPEN -> List.of(UserCommand.LIST_RUNS, UserCommand.LIST_INCIDENTS);
       case GET_INCIDENT -> List.of(UserCommand.SHOW_INCIDENT);

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import dev.tasuki.starter.failure.RunsAgain;
 
 /** What each tool does, by the services that the API and Slack call too. */
 @Singleton
@@ -44,6 +45,7 @@ final class AgentTools {
   private final Runs runs;
   private final Incidents incidents;
   private final AgentStarts starts;
+  private final RunsAgain again;
   private final OpenFailures failures;
   private final Clock clock;
 
@@ -53,6 +55,7 @@ final class AgentTools {
       Runs runs,
       Incidents incidents,
       AgentStarts starts,
+      RunsAgain again,
       OpenFailures failures,
       Clock clock) {
     this.configuration = configuration;
@@ -60,6 +63,7 @@ final class AgentTools {
     this.runs = runs;
     this.incidents = incidents;
     this.starts = starts;
+    this.again = again;
     this.failures = failures;
     this.clock = clock;
   }
@@ -70,8 +74,10 @@ final class AgentTools {
       case SEARCH_RUNBOOKS -> search(agent, in.required("query"));
       case DESCRIBE_RUNBOOK -> LibraryAnswers.Described.of(own(agent, in.required("runbook")));
       case PLAN -> LibraryAnswers.Plan.of(runs.plan(agent, request(agent, in, anyMode(agent))));
-      case DIAGNOSE -> start(agent, in, Mode.DIAGNOSE);
-      case PROPOSE -> start(agent, in, Mode.EXECUTE);
+      case DIAGNOSE -> start(agent, in, request(agent, in, Mode.DIAGNOSE));
+      case PROPOSE -> start(agent, in, request(agent, in, Mode.EXECUTE));
+      case RUN_AGAIN ->
+ start(agent, in, again.identical(agent, in.required("run")).because(in.required("reason")));
       case GET_RUN -> settled(agent, runs.find(agent, in.required("run")), in, false);
       case LIST_OPEN -> open(agent);
       case GET_INCIDENT ->
@@ -124,8 +130,8 @@ final class AgentTools {
         .orElse(Mode.DIAGNOSE);
   }
 
-  private ObservedAnswers.Run start(Person agent, ToolInput in, Mode mode) {
-    StartAnswer started = starts.start(agent, in.optional("member"), request(agent, in, mode));
+  private ObservedAnswers.Run start(Person agent, ToolInput in, StartRequest request) {
+    StartAnswer started = starts.start(agent, in.optional("member"), request);
     try {
       return settled(agent, started.id(), in, started.joined());
     } catch (RunbookException e) {

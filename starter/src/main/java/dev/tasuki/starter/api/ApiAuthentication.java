@@ -31,8 +31,9 @@ public final class ApiAuthentication {
   /** The only routes that API clients may call. New routes are denied by default. */
   private static final Pattern OF_CLIENTS =
       Pattern.compile(
-          "POST /api/v1/(runs|plans)"
-              + "|GET (/api/v1/(runbooks|runs(/[^/]+(/output(/[^/]+)?)?)?)|/openapi\\.yml)");
+          "POST /api/v1/(runs(/[^/]+/rerun)?|plans|delayed-starts(/[^/]+/cancel)?)"
+              + "|GET /api/v1/runs(/[^/]+(/output(/[^/]+)?|/log|/tables/[^/]+|/rerun)?)?"
+              + "|GET (/api/v1/(runbooks|delayed-starts)|/openapi\\.yml)");
 
   private static final String CODEC = "/api/v1/codec/decode";
 

@@ -146,7 +146,7 @@ record BodyFields(ObjectNode node) {
             wrong(name, word, EXPECTED.getOrDefault(type, Text.literal(String.join(", ", words)))));
   }
 
-  private static Instant moment(String name, String text) {
+  static Instant moment(String name, String text) {
     try {
       return OffsetDateTime.parse(text).toInstant();
     } catch (DateTimeParseException e) {

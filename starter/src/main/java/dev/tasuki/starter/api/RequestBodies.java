@@ -28,6 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.UnaryOperator;
+import dev.tasuki.protocol.api.DelayedStartRequest;
+import java.nio.charset.StandardCharsets;
 
 /** Reads the body of each request into its record, and names the fields that it requires. */
 final class RequestBodies {
@@ -48,6 +50,13 @@ final class RequestBodies {
         it.definition(),
         it.incident().map(String::strip),
         it.drill());
+  }
+
+  static DelayedStartRequest delayedStart(byte[] body) {
+    BodyFields fields = BodyFields.of(body, DelayedStartRequest.class);
+    return new DelayedStartRequest(
+        start(fields.object("start").toString().getBytes(StandardCharsets.UTF_8)),
+        BodyFields.moment("at", fields.required("at")));
   }
 
   /** Without revision and digest, the answer shows the open approval request. */

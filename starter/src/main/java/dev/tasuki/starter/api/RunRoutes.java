@@ -1,5 +1,8 @@
 package dev.tasuki.starter.api;
 
+import dev.tasuki.starter.output.RunOutput;
+import io.micronaut.http.HttpHeaders;
+import io.micronaut.http.annotation.Produces;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.api.StartAnswer;
@@ -30,6 +33,13 @@ import java.net.URI;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.view.ResultTable;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.starter.output.LogSearch;
+import dev.tasuki.starter.run.listing.ListedRun;
+import dev.tasuki.starter.run.listing.RunSearch;
+import java.nio.charset.StandardCharsets;
 
 /** Runs, over HTTP. */
 @Controller("/api/v1/runs")
@@ -41,6 +51,7 @@ final class RunRoutes {
   private final RunViewers viewers;
   private final ClientStarts starts;
   private final RunOutputs outputs;
+  private final RunSearch search;
 
   RunRoutes(
       Runs runs,
@@ -48,7 +59,9 @@ final class RunRoutes {
       ClientStarts starts,
       RunViewers viewers,
       RunOutputs outputs,
+      RunSearch search,
       Clock clock) {
+    this.search = search;
     this.outputs = outputs;
     this.starts = starts;
     this.viewers = viewers;
@@ -69,8 +82,14 @@ final class RunRoutes {
       @QueryValue Optional<String> person,
       @QueryValue Optional<String> since,
       @QueryValue Optional<String> until,
+      @QueryValue Optional<String> runbook,
+      @QueryValue Optional<String> object,
       @QueryValue Optional<Integer> page) {
-    RunFilter filter = RunFilter.read(state, target, person, since, until, page, clock.instant());
+    RunFilter filter = RunFilter.read(state, target, person, since, until, page, clock.instant()).ofRunbook(runbook);
+    Optional<String> wanted = object.map(String::strip).filter(it -> !it.isEmpty());
+    if (wanted.isPresent()) {
+      return about(ApiAuthentication.personOf(request), filter, wanted.get());
+    }
     RunIndex.Page found = runs.list(ApiAuthentication.personOf(request), filter);
     MutableHttpResponse<List<RunSummary>> answer = HttpResponse.ok(found.runs());
     if (found.more()) {
@@ -78,6 +97,27 @@ final class RunRoutes {
     }
     if (filter.searches()) {
       runs.missing().forEach(name -> answer.header(RunSummary.MISSING_ATTRIBUTE, name));
+    }
+    return answer;
+  }
+
+  private HttpResponse<List<RunSummary>> about(Person person, RunFilter filter, String object) {
+    RunSearch.Found found = search.find(person, filter, List.of(object), (_, _) -> false);
+    MutableHttpResponse<List<RunSummary>> answer =
+        HttpResponse.ok(
+            found.runs().stream()
+                .skip((filter.page() - 1L) * RunFilter.PAGE)
+                .limit(RunFilter.PAGE)
+                .map(ListedRun::summary)
+                .toList());
+    if (found.runs().size() > filter.page() * RunFilter.PAGE) {
+      answer.header(RunSummary.NEXT_PAGE, Integer.toString(filter.page() + 1));
+    }
+    if (found.unread() > 0) {
+      answer.header(RunSummary.UNREAD, Integer.toString(found.unread()));
+    }
+    if (found.cut()) {
+      answer.header(RunSummary.SEARCHED, Integer.toString(RunIndex.SEARCHED));
     }
     return answer;
   }
@@ -90,7 +130,7 @@ final class RunRoutes {
         starts.start(
             ApiAuthentication.personOf(request),
             RequestBodies.start(body),
-            request.getHeaders().findFirst("Idempotency-Key").filter(key -> !key.isBlank()));
+            StartAgainRoutes.keyOf(request));
     URI place = URI.create(answer.links().api());
     return HttpResponse.<StartAnswer>accepted(place).body(answer);
   }
@@ -125,6 +165,30 @@ final class RunRoutes {
   ScriptLog scriptLog(
       HttpRequest<?> request, String id, String log, @QueryValue(defaultValue = "0") long after) {
     return outputs.of(ApiAuthentication.personOf(request), find(request, id)).log(log).after(after);
+  }
+
+  /** All those logs as plain text, or only their lines that have a text. */
+  @Get("/{id}/log")
+  @Produces(MediaType.ALL)
+  HttpResponse<byte[]> log(
+      HttpRequest<?> request, String id, @QueryValue(defaultValue = "") String search) {
+    RunOutput output = outputs.of(ApiAuthentication.personOf(request), find(request, id));
+    return download(LogSearch.plainText(new LogSearch(search).in(output)), LogSearch.TYPE);
+  }
+
+  /** An output that is a list, as CSV. */
+  @Get("/{id}/tables/{name}")
+  @Produces(MediaType.ALL)
+  HttpResponse<byte[]> table(HttpRequest<?> request, String id, String name) {
+    RunView run = runs.page(ApiAuthentication.personOf(request), find(request, id)).view();
+    return download(ResultTable.named(run.results().outputs(), name).csv(), ResultTable.CSV_TYPE);
+  }
+
+  private static HttpResponse<byte[]> download(String text, String type) {
+    return HttpResponse.ok(text.getBytes(StandardCharsets.UTF_8))
+        .contentType(type)
+        .header(HttpHeaders.CONTENT_DISPOSITION, "attachment")
+        .header("X-Content-Type-Options", "nosniff");
   }
 
   /** Answers an open gate. */

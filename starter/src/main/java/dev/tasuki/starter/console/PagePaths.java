@@ -44,6 +44,24 @@ public final class PagePaths {
     return runbook(runbook) + "?from=" + WebUi.encoded(run) + "&offer=" + number;
   }
 
+  /** The form of a runbook, filled in with the inputs of an earlier run. */
+  public static String again(String runbook, String run) {
+    return runbook(runbook) + "?again=" + WebUi.encoded(run);
+  }
+
+  /** The CSV of an output that is a list. */
+  public static String table(String run, String output) {
+    return run(run) + "/tables/" + WebUi.encoded(output);
+  }
+
+  public static String delayedStarts() {
+    return ConsoleLinks.ROOT + "/delayed";
+  }
+
+  public static String historyOfRunbook(String runbook) {
+    return ConsoleLinks.ROOT + "/history?runbook=" + WebUi.encoded(runbook);
+  }
+
   public static String historyOf(String target) {
     return ConsoleLinks.ROOT + "/history?target=" + WebUi.encoded(target);
   }

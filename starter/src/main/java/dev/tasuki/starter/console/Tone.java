@@ -9,6 +9,7 @@ import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.loop.ItemState;
 import dev.tasuki.runs.view.run.RunStatus.Verdict;
 import java.util.Locale;
+import dev.tasuki.protocol.api.DelayedStart;
 
 /** The colour and the icon of a state. Pages always say the state in words as well. */
 public enum Tone {
@@ -62,6 +63,15 @@ public enum Tone {
       return ofRun(result.state(), Mode.EXECUTE.word());
     }
     return result.succeeded() ? GOOD : BAD;
+  }
+
+  public static Tone of(DelayedStart.State state) {
+    return switch (state) {
+      case WAITING -> WAITING;
+      case STARTED -> BUSY;
+      case CANCELLED -> SKIPPED;
+      case NOT_STARTED -> BAD;
+    };
   }
 
   public static Tone of(StepState state) {

@@ -25,6 +25,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import io.temporal.client.WorkflowExecutionMetadata;
+import java.util.function.Function;
 
 /** Shows a run that Temporal has closed, without a worker. */
 public final class ClosedRuns {
@@ -76,6 +78,10 @@ public final class ClosedRuns {
 
   /** The folded view that a run with a long loop leaves in its result. */
   Optional<RunView> lastView(WorkflowExecutionDescription run) {
+    return inResult(run, RunOutcome::lastView);
+  }
+
+  <T> Optional<T> inResult(WorkflowExecutionMetadata run, Function<RunOutcome, Optional<T>> part) {
     String id = run.getExecution().getWorkflowId();
     try {
       HistoryEvent end = closing(run);
@@ -89,12 +95,11 @@ public final class ClosedRuns {
       if (result.getPayloadsCount() == 0) {
         return Optional.empty();
       }
-      return client
+      return part.apply(client
           .getOptions()
           .getDataConverter()
           .withContext(new WorkflowSerializationContext(client.getOptions().getNamespace(), id))
-          .fromPayloads(0, Optional.of(result), RunOutcome.class, RunOutcome.class)
-          .lastView();
+          .fromPayloads(0, Optional.of(result), RunOutcome.class, RunOutcome.class));
     } catch (RuntimeException e) {
       LOG.debug("the result of {} cannot be read, so its history is replayed", id, e);
       return Optional.empty();
@@ -118,7 +123,7 @@ public final class ClosedRuns {
         .ended(new ListedRun(run).closedAs(), at, how(closing(run)));
   }
 
-  private HistoryEvent closing(WorkflowExecutionDescription run) {
+  private HistoryEvent closing(WorkflowExecutionMetadata run) {
     return client
         .getWorkflowServiceStubs()
         .blockingStub()

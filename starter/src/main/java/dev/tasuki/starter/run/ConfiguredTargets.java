@@ -30,6 +30,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 
 /** The configured clusters and accounts as targets of runs. */
 public final class ConfiguredTargets {
@@ -137,6 +139,36 @@ public final class ConfiguredTargets {
   /** A cluster or account by its name, as a step may name it; a cluster where both have it. */
   public Optional<Target> named(String name) {
     return lookup.find(name);
+  }
+
+  /**
+   * What a start may name as its target, each with the targets that it stands for. A ring that only
+   * AWS can list stands for itself, in production.
+   */
+  SequencedMap<String, List<Target>> nameable(TargetKind kind) {
+    SequencedMap<String, List<Target>> places = new LinkedHashMap<>();
+    if (kind == TargetKind.NONE) {
+      places.put(Target.none().name(), List.of(Target.none()));
+      return places;
+    }
+    List<Target> fitting = all().stream().filter(it -> it.kind().equals(kind.word())).toList();
+    fitting.forEach(target -> places.put(target.name(), List.of(target)));
+    configuration
+        .rings()
+        .forEach(
+            (name, ring) -> {
+              List<Target> members =
+                  fitting.stream()
+                      .filter(
+                          it -> ring.waves().stream().anyMatch(wave -> wave.targets().contains(it.name())))
+                      .toList();
+              if (!members.isEmpty()) {
+                places.put(name, members);
+              } else if (!ring.organization().isEmpty()) {
+                places.put(name, List.of(new Target(name, "ring", "", "", Target.none().environment(), "")));
+              }
+            });
+    return places;
   }
 
   public boolean isRing(Optional<String> name) {

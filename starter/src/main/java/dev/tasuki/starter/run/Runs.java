@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.MDC;
+import dev.tasuki.runbook.definition.RunbookDefinition;
 
 /** Starts, finds, lists and shows runs. */
 public final class Runs {
@@ -185,6 +186,11 @@ public final class Runs {
 
   private Predicate<ListedRun> visibleTo(Person person) {
     return run -> run.visibleTo(person, pages.allowances());
+  }
+
+  /** Where and how the person may start a runbook. */
+  public StartChoices choices(Person person, RunbookDefinition runbook) {
+    return requests.checks(person).choices(runbook);
   }
 
   /** Whether the person may view the run of this whole id. */

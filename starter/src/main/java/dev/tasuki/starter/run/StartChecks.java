@@ -15,6 +15,12 @@ import dev.tasuki.starter.library.StartableRunbook;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
+import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
+import java.util.Set;
 
 /**
  * What a user needs in order to start a runbook. The fixes that a run offers pass the same checks,
@@ -23,10 +29,40 @@ import java.util.Optional;
 record StartChecks(
     Runbooks runbooks, ConfiguredTargets targets, Allowances allowances, Person person) {
   void checkGroup() {
-    if (person.groups().isEmpty() && !Allowances.isClient(person)) {
+    if (lacksGroup()) {
       throw new RunbookException(
           RunbookError.NOT_ALLOWED, Text.of("start.no-group", person.name()));
     }
+  }
+
+  private boolean lacksGroup() {
+    return person.groups().isEmpty() && !Allowances.isClient(person);
+  }
+
+  /** By the policy alone, so that a list of runbooks costs little. */
+  StartChoices choices(RunbookDefinition runbook) {
+    SequencedSet<String> places = new LinkedHashSet<>();
+    Set<Mode> modes = EnumSet.noneOf(Mode.class);
+    targets
+        .nameable(runbook.target())
+        .forEach(
+            (name, members) -> {
+              for (Mode mode : Mode.values()) {
+                if (members.stream().allMatch(one -> isOffered(runbook.id(), mode, one))) {
+                  places.add(name);
+                  modes.add(mode);
+                }
+              }
+            });
+    return new StartChoices(
+        runbook.target() == TargetKind.NONE ? List.of() : List.copyOf(places), List.copyOf(modes));
+  }
+
+  /** A run that changes nothing is of no use to a user who may not view it. */
+  private boolean isOffered(String runbook, Mode mode, Target target) {
+    return !lacksGroup()
+        && allowances.may(person, Verb.ofMode(mode.word()), runbook, target)
+        && (mode == Mode.EXECUTE || allowances.mayView(person, runbook, target));
   }
 
   /** Checks one target of a start, which has named either that target or its ring. */

@@ -36,6 +36,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import dev.tasuki.workflows.run.RunOutcome;
+import java.util.List;
 
 /** Starts, reads and updates a run in Temporal. Each call goes to its latest execution. */
 public final class TemporalRuns {
@@ -226,6 +228,16 @@ public final class TemporalRuns {
   /** The loop items on which a run can be run again. */
   public Rerun failedItems(String id) {
     return query(id, RunOperations.FAILED_ITEMS, Rerun.class, Text.of("no-worker.run"));
+  }
+
+  /** The names of a run's hosts and objects. Most ended runs have them without a worker. */
+  public List<String> objects(ListedRun run) {
+    return Optional.ofNullable(run.run().getCloseTime())
+        .flatMap(_ -> closed.inResult(run.run(), RunOutcome::objects))
+        .orElseGet(
+            () ->
+                List.of(
+                    query(run.id(), RunOperations.OBJECTS, String[].class, Text.of("no-worker.run"))));
   }
 
   /** Queries the state of a lock. A lock without a workflow is free. */

@@ -63,7 +63,7 @@ public final class ScheduleNotices implements ScheduleLogWorkflow.Steps {
             .run()
             .or(() -> before.openRuns().stream().findFirst())
             .map(run -> links.console().run(run).orElseGet(() -> links.webUi().of(run)));
-    for (Optional<String> chat : chats(target)) {
+    for (Optional<String> chat : chats(configuration, target)) {
       OwnerNotice notice =
           new OwnerNotice(
               chat,
@@ -78,7 +78,8 @@ public final class ScheduleNotices implements ScheduleLogWorkflow.Steps {
     }
   }
 
-  private List<Optional<String>> chats(Target target) {
+  /** The webhooks that serve a target by name, and Slack as an absent one. */
+  public static List<Optional<String>> chats(TasukiConfiguration configuration, Target target) {
     List<Optional<String>> chats = new ArrayList<>();
     configuration.slack().ifPresent(_ -> chats.add(Optional.empty()));
     configuration.systems().webhooks(target).forEach(it -> chats.add(Optional.of(it.name())));

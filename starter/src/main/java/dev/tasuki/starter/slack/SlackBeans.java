@@ -28,6 +28,8 @@ import io.temporal.client.WorkflowClient;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.Optional;
+import dev.tasuki.starter.delayed.DelayedStarts;
+import dev.tasuki.starter.failure.RunsAgain;
 
 /** Slack, if {@code tasuki.yml} has it. */
 @Factory
@@ -87,9 +89,11 @@ final class SlackBeans {
       OnCallShifts shifts,
       FixStarts fixes,
       Reruns reruns,
+      RunsAgain again,
+      DelayedStarts delayed,
       OpenFailures failures) {
     return new StarterRunService(
-        runs, decisions, switching, locks, viewers, runbooks, choices, shifts, fixes, reruns,
+        runs, decisions, switching, locks, viewers, runbooks, choices, shifts, fixes, reruns, again, delayed,
         failures);
   }
 

@@ -39,6 +39,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import dev.tasuki.protocol.api.DelayedStart;
+import dev.tasuki.protocol.api.DelayedStartRequest;
+import dev.tasuki.protocol.api.RepeatedStart;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.starter.delayed.DelayedStarts;
+import dev.tasuki.starter.failure.RunsAgain;
+import dev.tasuki.starter.run.StartChoices;
 
 /** Passes what users do in Slack on to the same services that the API calls. */
 record StarterRunService(
@@ -52,6 +60,8 @@ record StarterRunService(
     OnCallShifts shifts,
     FixStarts fixes,
     Reruns reruns,
+    RunsAgain again,
+    DelayedStarts delayed,
     OpenFailures broken)
     implements RunService {
   private static final Set<String> ENDED =
@@ -63,6 +73,36 @@ record StarterRunService(
   @Override
   public StartAnswer start(Person person, StartRequest request, String requestId) {
     return runs.start(person, request, Optional.of(requestId));
+  }
+
+  @Override
+  public StartChoices startable(Person person, RunbookDefinition runbook) {
+    return runs.choices(person, runbook);
+  }
+
+  @Override
+  public RepeatedStart repetition(Person person, String run) {
+    return again.of(person, run);
+  }
+
+  @Override
+  public boolean offersAgain(Person person, RunView run) {
+    return again.isOffered(person, run);
+  }
+
+  @Override
+  public DelayedStart startLater(Person person, DelayedStartRequest request, String requestId) {
+    return delayed.add(person, request, Optional.of(requestId));
+  }
+
+  @Override
+  public List<DelayedStart> delayedStarts(Person person) {
+    return delayed.list(person);
+  }
+
+  @Override
+  public Answer cancelDelayed(Person person, String id) {
+    return delayed.cancel(person, id);
   }
 
   @Override

@@ -60,6 +60,8 @@ paths:
       parameters:
         - { name: state, in: query, schema: { $ref: "#/components/schemas/RunState" } }
         - { name: target, in: query, schema: { type: string } }
+        - { name: runbook, in: query, schema: { type: string } }
+        - { name: object, in: query, description: "A host, node, workload or other object that the run was about.", schema: { type: string } }
         - { name: person, in: query, description: "Who requested the run, opened it as a fix, or started it as an agent: a user, a client, or an integration such as alert:main.", schema: { type: string } }
         - { name: since, in: query, description: "Only runs started since then: a time, or how long ago.", schema: { type: string, examples: ["2h", "2026-12-18T15:00:00+09:00"] } }
         - { name: until, in: query, description: Only runs started until then., schema: { type: string } }
@@ -70,6 +72,12 @@ paths:
           headers:
             Tasuki-Next-Page:
               description: The number of the next page, if there is one.
+              schema: { type: integer }
+            Tasuki-Unread-Runs:
+              description: With "object", the number of runs that could not be read in time. Repeat the request to search them.
+              schema: { type: integer }
+            Tasuki-Searched-Runs:
+              description: With "object", the number of runs that were searched, if older ones were left out.
               schema: { type: integer }
             Tasuki-Missing-Attribute:
               description: The search attribute that the filter needs and Temporal's namespace lacks. Only the first 2,000 runs were searched, open ones first.
@@ -184,6 +192,101 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/ScriptLog" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/runs/{id}/log:
+    parameters:
+      - $ref: "#/components/parameters/Run"
+    get:
+      operationId: getLogAsText
+      summary: What all scripts of a run have printed, masked, as plain text
+      parameters:
+        - { name: search, in: query, description: "Only the lines that have this text, and the logs of hosts that have it.", schema: { type: string } }
+      responses:
+        "200":
+          description: Each log below a line with its step and host
+          content:
+            text/plain:
+              schema: { type: string }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/runs/{id}/tables/{name}:
+    parameters:
+      - $ref: "#/components/parameters/Run"
+      - { name: name, in: path, required: true, schema: { type: string } }
+    get:
+      operationId: getOutputAsCsv
+      summary: An output that is a list, as CSV
+      responses:
+        "200":
+          description: UTF-8 with a byte order mark. A text that a spreadsheet would compute has an apostrophe in front
+          content:
+            text/csv:
+              schema: { type: string }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/runs/{id}/rerun:
+    parameters:
+      - $ref: "#/components/parameters/Run"
+    get:
+      operationId: getRepeatedStart
+      summary: The request that repeats an ended run. Nothing is started
+      responses:
+        "200":
+          description: The request, and how it differs from that run
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/RepeatedStart" }
+        default: { $ref: "#/components/responses/Problem" }
+    post:
+      operationId: runAgain
+      summary: Starts a new run with the inputs of an ended one, unless the runbook has changed since
+      parameters:
+        - { name: Idempotency-Key, in: header, description: A repeated request with the same key starts nothing more., schema: { type: string } }
+      responses:
+        "202":
+          description: Temporal has accepted the run
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/StartAnswer" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/delayed-starts:
+    get:
+      operationId: listDelayedStarts
+      summary: The starts that wait for their time, and those that have ended within a week
+      responses:
+        "200":
+          description: The waiting ones first
+          content:
+            application/json:
+              schema: { type: array, items: { $ref: "#/components/schemas/DelayedStart" } }
+        default: { $ref: "#/components/responses/Problem" }
+    post:
+      operationId: startLater
+      summary: Requests a start at a later time, when it is checked again
+      parameters:
+        - { name: Idempotency-Key, in: header, description: A repeated request with the same key starts nothing more., schema: { type: string } }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/DelayedStartRequest" }
+      responses:
+        "200":
+          description: Temporal has stored the request
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/DelayedStart" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/delayed-starts/{id}/cancel:
+    parameters:
+      - { name: id, in: path, required: true, schema: { type: string } }
+    post:
+      operationId: cancelDelayedStart
+      summary: Cancels a start that waits for its time
+      responses:
+        "200":
+          description: The run will not start
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Answer" }
         default: { $ref: "#/components/responses/Problem" }
   /api/v1/runs/{id}/review:
     parameters:

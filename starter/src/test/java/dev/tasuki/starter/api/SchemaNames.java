@@ -69,6 +69,9 @@ import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.starter.alert.AlertAnswer;
 import dev.tasuki.values.message.Text;
 import java.util.Map;
+import dev.tasuki.protocol.api.DelayedStart;
+import dev.tasuki.protocol.api.DelayedStartRequest;
+import dev.tasuki.protocol.api.RepeatedStart;
 
 /**
  * The name of each type in {@code openapi.yml}. Generated clients use these names, so they stay
@@ -92,6 +95,9 @@ final class SchemaNames {
           entry(RunbookSummary.class, "RunbookSummary"),
           entry(RunSummary.class, "RunSummary"),
           entry(StartRequest.class, "StartRequest"),
+          entry(RepeatedStart.class, "RepeatedStart"),
+          entry(DelayedStartRequest.class, "DelayedStartRequest"),
+          entry(DelayedStart.class, "DelayedStart"),
           entry(PlanAnswer.class, "PlanAnswer"),
           entry(StartAnswer.class, "StartAnswer"),
           entry(Links.class, "Links"),

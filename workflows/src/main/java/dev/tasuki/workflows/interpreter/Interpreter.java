@@ -197,6 +197,11 @@ public final class Interpreter {
     return views.failedItems();
   }
 
+  /** The names of the hosts and objects that the run is about. */
+  public List<String> objects() {
+    return views.objects();
+  }
+
   public boolean awaits(String call) {
     return run.memory.pending.containsKey(call);
   }

@@ -246,4 +246,9 @@ public final class RunHandlers implements RunOperations {
   public Rerun failedItems() {
     return run.get().failedItems();
   }
+
+  @Override
+  public List<String> objects() {
+    return run.get().objects();
+  }
 }

@@ -20,6 +20,7 @@ import io.temporal.workflow.UpdateMethod;
 import io.temporal.workflow.UpdateValidatorMethod;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.List;
 
 /**
  * What can be asked of a run. A refused update fails with a message {@code CODE: text}, the code
@@ -34,6 +35,7 @@ public interface RunOperations {
   String VIEW = "view";
   String FOLDED_VIEW = "foldedView";
   String FAILED_ITEMS = "failedItems";
+  String OBJECTS = "objects";
   String LEAVE = "leave";
 
   /** The reason that a run sends with {@link #LEAVE}. */
@@ -133,4 +135,7 @@ public interface RunOperations {
 
   @QueryMethod(name = FAILED_ITEMS, description = "The loop items on which it can be run again.")
   Rerun failedItems();
+
+  @QueryMethod(name = OBJECTS, description = "The names of the hosts and objects of the run.")
+  List<String> objects();
 }

@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * @param altered the parts of the outputs that come from altered results
  * @param caveat see {@link RunState#shown}
  * @param packedView the last view of a run with a long loop, which would take long to replay
+ * @param packedObjects the names of its hosts and objects, so that a search need not replay it
  */
 public record RunOutcome(
     RunState outcome,
@@ -30,9 +31,12 @@ public record RunOutcome(
     @Beside Text messageText,
     Optional<Alterations> altered,
     Optional<String> caveat,
-    Optional<String> packedView) {
+    Optional<String> packedView,
+    Optional<String> packedObjects) {
   /** A longer one would make the end of a run wait for the payload store. */
   private static final int LONGEST_VIEW = 40_000;
+
+  private static final int LONGEST_OBJECTS = 16_000;
 
   public RunOutcome {
     messageText = Text.beside(message, messageText);
@@ -50,6 +54,7 @@ public record RunOutcome(
         message,
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -62,6 +67,7 @@ public record RunOutcome(
         finish.message(),
         finish.alteredOutputs().ifAny(),
         finish.caveat(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -73,7 +79,20 @@ public record RunOutcome(
     return packed.length() > LONGEST_VIEW
         ? this
         : new RunOutcome(
-            outcome, message, outputs, left, messageText, altered, caveat, Optional.of(packed));
+            outcome, message, outputs, left, messageText, altered, caveat, Optional.of(packed), packedObjects);
+  }
+
+  RunOutcome withObjects(List<String> names) {
+    Optional<String> packed =
+        Optional.of(PackedJson.pack(PackedJson.json(names)))
+            .filter(it -> it.length() <= LONGEST_OBJECTS);
+    return new RunOutcome(
+        outcome, message, outputs, left, messageText, altered, caveat, packedView, packed);
+  }
+
+  /** The names of the run's hosts and objects, if it has left them. */
+  public Optional<List<String>> objects() {
+    return packedObjects.map(it -> List.of(PackedJson.unpack(it, String[].class)));
   }
 
   /** The folded view of the run, if it has left one. */

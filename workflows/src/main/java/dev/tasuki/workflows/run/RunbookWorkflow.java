@@ -207,6 +207,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     RunOutcome end = outcome.orElseThrow();
     if (!WorkflowUnsafe.isReplaying()) {
       watcher.ended(end.outcome(), interpreter()::view);
+      end = end.withObjects(interpreter().objects());
       if (interpreter().memory().isCarriedPacked()) {
         end = end.withLastView(started.noted(interpreter().announced()));
       }

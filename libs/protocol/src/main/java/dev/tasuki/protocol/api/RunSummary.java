@@ -94,6 +94,12 @@ public record RunSummary(
   /** Header of a list that goes on: the number of its next page. */
   public static final String NEXT_PAGE = "Tasuki-Next-Page";
 
+  /** Header of a search by object: how many runs it could not read in time. */
+  public static final String UNREAD = "Tasuki-Unread-Runs";
+
+  /** Header of a search by object that has not reached the oldest runs: how many it has taken. */
+  public static final String SEARCHED = "Tasuki-Searched-Runs";
+
   /** Header of a list that is cut: how many entries come after it. */
   public static final String LEFT_OUT = "Tasuki-Left-Out";
 

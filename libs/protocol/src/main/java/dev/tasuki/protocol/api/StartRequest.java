@@ -39,6 +39,12 @@ public record StartRequest(
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
   }
 
+  /** The same with another reason. */
+  public StartRequest because(String why) {
+    return new StartRequest(
+        runbook, target, parameters, mode, Optional.of(why), definition, incident, drill);
+  }
+
   /** The same for this target, of this definition. */
   public StartRequest confirmed(Optional<String> where, String shown) {
     return new StartRequest(

@@ -45,6 +45,7 @@ public enum CommandGap {
               UserCommand.SKIP_ITEM,
               UserCommand.RETRY_FAILED,
               UserCommand.RERUN_FAILED,
+              UserCommand.CANCEL_DELAYED,
               UserCommand.ABORT);
       case AGENT_SAFEGUARD ->
           List.of(
@@ -71,6 +72,7 @@ public enum CommandGap {
               UserCommand.LIST_LOCKS,
               UserCommand.LIST_ON_CALL,
               UserCommand.LIST_SCHEDULES,
+              UserCommand.LIST_DELAYED,
               UserCommand.SHOW_READINESS,
               UserCommand.SHOW_METRICS);
       case AGENT_RESPONSIBILITY ->

@@ -56,9 +56,11 @@ public record ScriptLog(
 
   /** The same log with only the lines after this number. */
   public ScriptLog after(long number) {
-    List<OutputLine> later = lines.stream().filter(line -> line.number() > number).toList();
-    return new ScriptLog(
-        id, step, place, started, ended, withheld, stdoutBytes, stderrBytes, later);
+    return withLines(lines.stream().filter(line -> line.number() > number).toList());
+  }
+
+  public ScriptLog withLines(List<OutputLine> some) {
+    return new ScriptLog(id, step, place, started, ended, withheld, stdoutBytes, stderrBytes, some);
   }
 
   /** The lines after this number, with a mark wherever some are missing. */

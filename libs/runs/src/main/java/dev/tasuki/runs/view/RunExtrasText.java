@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 final class RunExtrasText {
   private static final String INDENT = "  ";
   private static final int SHOWN = 200;
+  private static final int MOST_ROWS = 20;
 
   private final RunText.Style style;
   private final Locale language;
@@ -64,16 +65,38 @@ final class RunExtrasText {
                     new Cell(one.digest(), TerminalColour.FAINT)));
     section(lines, "view.evidence", evidence);
     TextColumns outputs = new TextColumns();
-    view.results()
-        .outputs()
+    ResultTable.others(view.results().outputs())
         .forEach((name, value) -> outputs.row(Cell.of(name), Cell.of(shown(value))));
     section(lines, "view.outputs", outputs);
+    ResultTable.of(view.results().outputs()).forEach(table -> table(lines, view, table));
     TextColumns proposals = new TextColumns();
     view.results()
         .proposals()
         .forEach(one -> proposals.row(Cell.of(one.runbook()), Cell.of(NextCommand.start(one))));
     section(lines, "view.proposals", proposals);
     return lines;
+  }
+
+  private void table(List<String> lines, RunView view, ResultTable table) {
+    TextColumns rows = new TextColumns();
+    if (!table.columns().equals(List.of(table.name()))) {
+      rows.row(
+          table.columns().stream()
+              .map(name -> new Cell(shown(name), TerminalColour.FAINT))
+              .toArray(Cell[]::new));
+    }
+    table.rows().stream()
+        .limit(MOST_ROWS)
+        .forEach(row -> rows.row(row.stream().map(it -> Cell.of(shown(it))).toArray(Cell[]::new)));
+    String name = shown(table.name());
+    lines.add("");
+    lines.add(
+        TerminalColour.BOLD.write(
+            Text.of("view.table", name, table.rows().size()).in(language), style.color()));
+    lines.addAll(rows.linesOrStacked(INDENT, style));
+    if (table.rows().size() > MOST_ROWS) {
+      lines.add(INDENT + Text.of("view.table.more", MOST_ROWS, view.id(), name).in(language));
+    }
   }
 
   private static String said(GivenAnswer answer) {

@@ -11,6 +11,9 @@ public final class RunButtons {
   public static final String EXECUTE = "tasuki.execute";
   public static final String RERUN = "tasuki.rerun";
 
+  /** Its value is the id of an ended run, whose inputs are to be used again. */
+  public static final String AGAIN = "tasuki.again";
+
   /** These two carry the id of a standing approval. */
   public static final String SHOW_STANDING = "tasuki.standing";
 

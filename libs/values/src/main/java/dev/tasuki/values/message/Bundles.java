@@ -93,6 +93,8 @@ final class Bundles {
           "aws-side",
           "capacity",
           "console",
+          "delayed",
+          "repeated",
           "diagnosis",
           "diagnosis-objects",
           "gitops",

@@ -64,6 +64,11 @@ public record ActionForm(
   }
 
   public String valueOf(Input input, FormValues posted) {
-    return sent(posted) ? posted.get(input.name()) : input.value();
+    if (!sent(posted)) {
+      return input.value();
+    }
+    return input.type().equals("ticks")
+        ? String.join("\n", posted.ticked(input.name()))
+        : posted.get(input.name());
   }
 }

@@ -20,10 +20,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 
 /** The fields of a posted form or of a query. One that is missing is empty. */
 public record FormValues(SortedMap<String, String> values) {
   public static final FormValues NONE = new FormValues(new TreeMap<>());
+
+  /** Ends the name of the hidden field that has the zone of a time. */
+  public static final String ZONE = "#zone";
+
+  /** Ends the name of the hidden field that says that some check boxes were shown. */
+  public static final String SHOWN = "#shown";
 
   public FormValues {
     values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
@@ -87,6 +97,23 @@ public record FormValues(SortedMap<String, String> values) {
     } catch (DateTimeException e) {
       throw wrong(name);
     }
+  }
+
+  /** The value of an {@link Input#moment}, in the zone that its form has shown. */
+  public Optional<Instant> picked(String name) {
+    try {
+      return moment(name, find(name + ZONE).map(ZoneId::of).orElse(ZoneOffset.UTC));
+    } catch (DateTimeException e) {
+      throw wrong(name + ZONE);
+    }
+  }
+
+  /** The values of an {@link Input#ticks} that are ticked, in the order of its boxes. */
+  public List<String> ticked(String name) {
+    return values.subMap(name + "#0", name + "#:").entrySet().stream()
+        .sorted(Map.Entry.comparingByKey(Comparator.comparingInt(String::length)))
+        .map(Map.Entry::getValue)
+        .toList();
   }
 
   /** The value as the parser reads it; {@code USAGE_WRONG} if that gives none. */

@@ -3,11 +3,16 @@ package dev.tasuki.starter.console.form;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import dev.tasuki.starter.console.PageWords;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 
 /**
  * One field of a form.
  *
- * @param type of the HTML element, or {@code area}, {@code select} or {@code radio}
+ * @param type of the HTML element, or {@code area}, {@code select}, {@code radio} or {@code ticks}
  */
 public record Input(
     String name,
@@ -39,6 +44,20 @@ public record Input(
   public static Input radio(
       String name, String label, Collection<String> values, UnaryOperator<String> words) {
     return among("radio", name, label, values, words);
+  }
+
+  /** Check boxes; its value has a line for each that is ticked. */
+  public static Input ticks(String name, String label, Collection<String> values) {
+    return among("ticks", name, label, values, value -> value);
+  }
+
+  /** A date and a time of day in the reader's zone, which {@link FormValues#picked} reads. */
+  public static Input moment(String name, String label, Optional<Instant> at, PageWords words) {
+    return of("moment", name, label + " (" + words.zone().getId() + ")")
+        .holding(
+            at.map(it -> LocalDateTime.ofInstant(it.truncatedTo(ChronoUnit.MILLIS), words.zone()))
+                .map(LocalDateTime::toString)
+                .orElse(""));
   }
 
   public Input requiredIf(boolean needed) {

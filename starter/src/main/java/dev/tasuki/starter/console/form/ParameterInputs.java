@@ -9,6 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import dev.tasuki.values.type.MomentText;
+import java.time.Instant;
+import java.util.stream.Stream;
 
 /** The parameters of a runbook, or the fields of its forms, as inputs, and back. */
 public final class ParameterInputs {
@@ -27,11 +30,35 @@ public final class ParameterInputs {
   public static SortedMap<String, Object> read(List<Parameter> parameters, FormValues form) {
     SortedMap<String, Object> values = new TreeMap<>();
     for (Parameter parameter : parameters) {
-      form.find(PREFIX + parameter.name())
-          .ifPresent(
-              text -> values.put(parameter.name(), ParameterText.read(parameter, List.of(text))));
+      read(parameter, form).ifPresent(value -> values.put(parameter.name(), value));
     }
     return values;
+  }
+
+  private static Optional<Object> read(Parameter parameter, FormValues form) {
+    String name = PREFIX + parameter.name();
+    if (form.find(name + FormValues.SHOWN).isPresent()) {
+      // Whoever has cleared every box of a default means none, and not the default.
+      return Optional.of(form.ticked(name))
+          .filter(ticked -> !ticked.isEmpty() || parameter.defaultValue().isPresent())
+          .map(ticked -> ticked);
+    }
+    if (parameter.type() == ParameterType.TIMESTAMP && form.find(name + FormValues.ZONE).isPresent()) {
+      return form.picked(name).map(Instant::toString);
+    }
+    return form.find(name).map(text -> ParameterText.read(parameter, List.of(text)));
+  }
+
+  /** The ticked choices come first, so that a list keeps its order. */
+  private static Input ticks(Parameter parameter, List<String> ticked, PageWords words) {
+    Stream<String> choices = ParameterText.texts(parameter, parameter.choices()).stream();
+    return Input.ticks(
+            PREFIX + parameter.name(),
+            parameter.name(),
+            Stream.concat(ticked.stream(), choices.filter(it -> !ticked.contains(it))).toList())
+        .holding(String.join("\n", ticked))
+        .requiredIf(parameter.required())
+        .withHint(ParameterText.hint(parameter, true, words.language()));
   }
 
   private static Input input(Parameter parameter, Optional<Object> given, PageWords words) {
@@ -57,10 +84,18 @@ public final class ParameterInputs {
             .or(parameter::defaultValue)
             .map(value -> ParameterText.texts(parameter, value))
             .orElse(List.of());
-    boolean picked = !choices.isEmpty() && parameter.type() != ParameterType.LIST;
-    return input
+    if (parameter.type() == ParameterType.LIST && !choices.isEmpty()) {
+      return ticks(parameter, initial, words);
+    }
+    Optional<Instant> at = initial.stream().findFirst().flatMap(MomentText::parse);
+    boolean calendar =
+        parameter.type() == ParameterType.TIMESTAMP
+            && choices.isEmpty()
+            && (initial.isEmpty() || at.isPresent());
+    return (calendar
+            ? Input.moment(name, parameter.name(), at, words)
+            : input.holding(String.join("\n", initial)))
         .requiredIf(parameter.required())
-        .holding(String.join("\n", initial))
-        .withHint(ParameterText.hint(parameter, picked, words.language()));
+        .withHint(ParameterText.hint(parameter, calendar || !choices.isEmpty(), words.language()));
   }
 }

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import dev.tasuki.protocol.api.DelayedStart;
 
 /**
  * The history of a period.
@@ -21,6 +22,7 @@ import java.util.Optional;
  */
 public record HistoryPage(
     List<Input> filters,
+    Reading<List<DelayedStart>> delayed,
     Reading<RunList> runs,
     Reading<List<TimeChart>> times,
     Optional<Reading<List<JournalRow>>> activity) {
@@ -29,6 +31,7 @@ public record HistoryPage(
    * One page of the runs that were found.
    *
    * @param cut whether there may be older ones than were read
+   * @param unread how many runs were not searched for hosts and objects in time
    * @param results of the runs of the page, by id, as far as they were read in time
    */
   public record RunList(
@@ -37,6 +40,7 @@ public record HistoryPage(
       int all,
       boolean more,
       boolean cut,
+      int unread,
       List<Outcomes> outcomes) {}
 
   public record Listed(RunSummary run, String title, String subject, Optional<String> incident) {}

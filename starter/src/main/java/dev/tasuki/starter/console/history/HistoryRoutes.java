@@ -53,6 +53,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import dev.tasuki.protocol.api.DelayedStart;
+import dev.tasuki.starter.console.ResultLines;
+import dev.tasuki.starter.delayed.DelayedStarts;
+import dev.tasuki.starter.run.listing.ListedRun;
+import dev.tasuki.starter.run.listing.RunSearch;
+import dev.tasuki.starter.text.Bounded;
 
 /** The history, and the downloads of evidence. */
 @Controller(ConsoleLinks.ROOT)
@@ -61,34 +67,34 @@ import java.util.stream.Stream;
 final class HistoryRoutes {
   private static final int PAGE = 25;
   private static final int DAYS = 30;
-  private static final Duration PATIENCE = Duration.ofMillis(500);
+  private static final int LONGEST_SEARCH = 300;
   private static final String ZIP = "application/zip";
 
   private final TasukiConfiguration configuration;
   private final Visits visits;
-  private final RunIndex index;
-  private final Allowances allowances;
+  private final RunSearch search;
+  private final DelayedStarts delayed;
   private final Incidents incidents;
   private final ConfiguredTargets targets;
   private final RunbookTitles titles;
   private final JournalReads journal;
-  private final ListedViews views;
+  private final ResultLines results;
 
   HistoryRoutes(
       TasukiConfiguration configuration,
       Visits visits,
-      RunIndex index,
-      Allowances allowances,
+      RunSearch search,
+      DelayedStarts delayed,
       Incidents incidents,
       ConfiguredTargets targets,
       RunbookTitles titles,
       JournalReads journal,
-      ListedViews views) {
-    this.views = views;
+      ResultLines results) {
+    this.results = results;
     this.configuration = configuration;
     this.visits = visits;
-    this.index = index;
-    this.allowances = allowances;
+    this.search = search;
+    this.delayed = delayed;
     this.incidents = incidents;
     this.targets = targets;
     this.titles = titles;
@@ -143,7 +149,7 @@ final class HistoryRoutes {
             Optional.of(from.toString()),
             Optional.of(until.toString()),
             Optional.empty(),
-            words.now());
+            words.now()).ofRunbook(query.find("runbook"));
     Predicate<String> ofIncident =
         run ->
             incident
@@ -155,6 +161,7 @@ final class HistoryRoutes {
         "history",
         new HistoryPage(
             filters(visit, from, lastDay),
+            Reading.of(words, () -> upcoming(visit, filter)),
             Reading.of(words, () -> runs(visit, filter, ofIncident)),
             Reading.of(
                 words,
@@ -170,6 +177,15 @@ final class HistoryRoutes {
                     _ ->
                         Reading.of(
                             words, () -> journal.activity(visit.person(), filter, ofIncident)))));
+  }
+
+  private List<DelayedStart> upcoming(Visit visit, RunFilter filter) {
+    return delayed.list(visit.person()).stream()
+        .filter(DelayedStart::isNews)
+        .filter(start -> filter.runbook().map(start.runbook()::equals).orElse(true))
+        .filter(start -> filter.target().map(start.target().name()::equals).orElse(true))
+        .filter(start -> filter.person().map(start.requester()::equals).orElse(true))
+        .toList();
   }
 
   /** A run may have begun before its incident. */
@@ -193,63 +209,51 @@ final class HistoryRoutes {
   }
 
   private RunList runs(Visit visit, RunFilter filter, Predicate<String> ofIncident) {
-    RunIndex.Found found = index.all(filter, run -> run.visibleTo(visit.person(), allowances));
+    Locale language = visit.words().language();
+    List<String> words =
+        Stream.of(folded(Bounded.line(visit.query().get("q"), LONGEST_SEARCH)).split("\\s+", -1))
+            .filter(word -> !word.isEmpty())
+            .toList();
+    RunSearch.Found found =
+        search.find(
+            visit.person(), filter, words, (run, word) -> text(listed(run, language)).contains(word));
     List<Listed> all =
         found.runs().stream()
             .filter(run -> ofIncident.test(run.id()))
-            .map(
-                run ->
-                    new Listed(
-                        run.summary(),
-                        titles.of(run.run().getWorkflowType(), visit.words().language()),
-                        run.subject(),
-                        run.incident()))
-            .filter(run -> matches(run, visit.query().get("q")))
-            .sorted(Comparator.comparing((Listed it) -> it.run().started()).reversed())
+            .map(run -> listed(run, language))
             .toList();
     List<Listed> page = all.stream().skip((visit.page() - 1L) * PAGE).limit(PAGE).toList();
     return new RunList(
         page,
-        results(page, visit.words()),
+        results.of(page.stream().map(Listed::run).toList(), visit.words()),
         all.size(),
         all.size() > visit.page() * PAGE,
         found.cut(),
-        Charts.outcomes(
-            all.stream().map(Listed::run).toList(), id -> titles.of(id, visit.words().language())));
+        found.unread(),
+        Charts.outcomes(all.stream().map(Listed::run).toList(), id -> titles.of(id, language)));
   }
 
-  /** Every word stands in its title, runbook, object, target, requester, opener or id. */
-  private static boolean matches(Listed run, String words) {
-    String text =
-        folded(
-            String.join(
-                " ",
-                run.title(),
-                run.subject(),
-                run.run().id(),
-                run.run().target(),
-                run.run().requester(),
-                run.run().accountable(),
-                run.incident().orElse("")));
-    return Stream.of(folded(words).split("\\s+", -1)).allMatch(text::contains);
+  private Listed listed(ListedRun run, Locale language) {
+    return new Listed(
+        run.summary(), titles.of(run.run().getWorkflowType(), language), run.subject(), run.incident());
+  }
+
+  /** What a search finds without reading the run. */
+  private static String text(Listed run) {
+    return folded(
+        String.join(
+            " ",
+            run.title(),
+            run.subject(),
+            run.run().id(),
+            run.run().target(),
+            run.run().requester(),
+            run.run().accountable(),
+            run.incident().orElse("")));
   }
 
   private static String folded(String text) {
     return Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
-  }
-
-  private Map<String, String> results(List<Listed> page, PageWords words) {
-    List<RunSummary> over =
-        page.stream().map(Listed::run).filter(run -> run.ended().isPresent()).toList();
-    return views.of(over, PATIENCE).values().stream()
-        .collect(
-            Collectors.toMap(
-                RunView::id,
-                run ->
-                    FindingCard.of(run, words.language())
-                        .filter(card -> card.named() && run.changeCount() == 0)
-                        .map(FindingCard::causeInOneLine)
-                        .orElseGet(() -> ShortText.of(words.card(run).result(), 200))));
   }
 
   private List<Input> filters(Visit visit, Instant from, Instant lastDay) {
@@ -264,6 +268,7 @@ final class HistoryRoutes {
     Stream<Input> others =
         Stream.of(
                 Input.line("q", words.text("web.history.words")),
+                Input.line("runbook", words.text("web.runbook")),
                 Input.select(
                     "target",
                     words.text("web.target"),

@@ -7,6 +7,7 @@ import dev.tasuki.starter.output.RunOutput;
 import dev.tasuki.values.message.ShortText;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Some script logs of a run, the newest first.
@@ -29,6 +30,12 @@ public record OutputScreen(RunView run, List<ScriptLog> logs, boolean more, bool
                 Comparator.comparing(ScriptLog::started).reversed().thenComparing(ScriptLog::id))
             .toList();
     return new OutputScreen(run, logs, ids.size() > (long) page * size, false);
+  }
+
+  /** A page of the logs in which a search finds something, with all that it finds. */
+  static OutputScreen found(RunView run, Stream<ScriptLog> found, int page, int size) {
+    List<ScriptLog> logs = found.skip((page - 1L) * size).limit(size + 1L).toList();
+    return new OutputScreen(run, logs.stream().limit(size).toList(), logs.size() > size, true);
   }
 
   public List<OutputLine> lines(ScriptLog log) {

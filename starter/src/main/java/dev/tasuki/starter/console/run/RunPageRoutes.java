@@ -1,5 +1,6 @@
 package dev.tasuki.starter.console.run;
 
+import dev.tasuki.starter.output.RunOutput;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.protocol.api.RunPage;
@@ -49,6 +50,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import dev.tasuki.runs.output.ScriptLog;
+import dev.tasuki.runs.view.ResultTable;
+import dev.tasuki.starter.failure.RunsAgain;
+import dev.tasuki.starter.output.LogSearch;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
 
 /** The page of a run. */
 @Controller(ConsoleLinks.ROOT + "/runs/{id}")
@@ -70,6 +77,7 @@ final class RunPageRoutes {
   private final RunbookTitles titles;
   private final FixClicks fixes;
   private final Reruns reruns;
+  private final RunsAgain again;
   private final Switching switching;
   private final StandingApprovals standing;
 
@@ -85,6 +93,7 @@ final class RunPageRoutes {
       RunbookTitles titles,
       FixClicks fixes,
       Reruns reruns,
+      RunsAgain again,
       Switching switching,
       StandingApprovals standing,
       RunOutputs outputs) {
@@ -92,6 +101,7 @@ final class RunPageRoutes {
     this.outputs = outputs;
     this.fixes = fixes;
     this.reruns = reruns;
+    this.again = again;
     this.switching = switching;
     this.configuration = configuration;
     this.visits = visits;
@@ -113,6 +123,32 @@ final class RunPageRoutes {
   @Get("/output")
   HttpResponse<?> output(HttpRequest<?> request, String id) {
     return visits.show(request, visit -> new PageReply.Screen("output", outputScreen(visit, id)));
+  }
+
+  @Get("/log")
+  HttpResponse<?> log(HttpRequest<?> request, String id) {
+    return visits.show(
+        request,
+        visit -> {
+          String run = runs.find(visit.person(), id);
+          String text = LogSearch.plainText(logs(visit, outputs.of(visit.person(), run)));
+          return new PageReply.Download(
+              run + ".log", LogSearch.TYPE, text.getBytes(StandardCharsets.UTF_8));
+        });
+  }
+
+  @Get("/tables/{name}")
+  HttpResponse<?> table(HttpRequest<?> request, String id, String name) {
+    return visits.show(
+        request,
+        visit -> {
+          RunView run = runs.page(visit.person(), runs.find(visit.person(), id)).view();
+          String csv = ResultTable.named(run.results().outputs(), name).csv();
+          return new PageReply.Download(
+              run.id() + "-" + name + ".csv",
+              ResultTable.CSV_TYPE,
+              csv.getBytes(StandardCharsets.UTF_8));
+        });
   }
 
   @Post
@@ -165,6 +201,7 @@ final class RunPageRoutes {
             StepRow.of(run, visit.words()),
             configuration.journal().isPresent(),
             standing.mayStartFrom(visit.person(), run),
+            again.isOffered(visit.person(), run),
             FindingCard.of(run, visit.words().language()),
             charts(run, visit.words().language()),
             pauses(visit, run),
@@ -176,9 +213,20 @@ final class RunPageRoutes {
   private OutputScreen outputScreen(Visit visit, String id) {
     RunPage page = runs.page(visit.person(), runs.find(visit.person(), id));
     String log = visit.query().get("log");
+    if (visit.query().find("q").isPresent()) {
+      return OutputScreen.found(
+          page.view(), logs(visit, outputs.of(page)), visit.page(), LOGS_PER_PAGE);
+    }
     return log.isEmpty()
         ? OutputScreen.page(page.view(), outputs.of(page), visit.page(), LOGS_PER_PAGE)
         : new OutputScreen(page.view(), List.of(outputs.of(page).log(log)), false, true);
+  }
+
+  /** The logs that the address names, with the lines that it searches for. */
+  private static Stream<ScriptLog> logs(Visit visit, RunOutput output) {
+    LogSearch search = new LogSearch(visit.query().get("q"));
+    Optional<String> one = visit.query().find("log");
+    return one.isPresent() ? search.in(output.log(one.get())).stream() : search.in(output);
   }
 
   private static List<SeriesChart> charts(RunView run, Locale language) {

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param review of a gate that was passed without its approvals
  * @param evidence whether there is a journal to make it from
  * @param offersStanding whether the reader may ask for a standing approval with its values
+ * @param offersAgain whether the reader may start it again with the same inputs
  * @param pauses that would keep an approved change from being made
  */
 public record RunScreen(
@@ -42,6 +43,7 @@ public record RunScreen(
     List<StepRow> steps,
     boolean evidence,
     boolean offersStanding,
+    boolean offersAgain,
     Optional<FindingCard> card,
     List<SeriesChart> charts,
     List<Pause> pauses,

@@ -5,10 +5,18 @@ import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.starter.console.form.ActionForm;
 import java.util.List;
+import dev.tasuki.protocol.api.RepeatedStart;
+import java.time.Instant;
+import java.util.Optional;
 
-/** The page of a runbook: its flow, and the form that leads to a plan. */
+/**
+ * The page of a runbook: its runs, its flow, and the form that leads to a plan.
+ *
+ * @param start absent if the reader may start it nowhere
+ * @param repeated the earlier run whose inputs the form has
+ */
 public record RunbookScreen(
-    RunbookDefinition runbook, String risk, List<FlowNode> flow, ActionForm start) {
+    RunbookDefinition runbook, String risk, List<FlowNode> flow, Optional<ActionForm> start, Optional<RepeatedStart> repeated, RunbookActivity activity) {
   /** A runbook in a list. */
   public record Found(RunbookDefinition runbook, String risk) {}
 
@@ -16,15 +24,17 @@ public record RunbookScreen(
    * Search results.
    *
    * @param nearest whether these are only partial matches because nothing matched fully
+   * @param hidden how many more were found that the reader may not start
    */
-  public record Listing(String words, List<Found> found, boolean nearest) {}
+  public record Listing(String words, List<Found> found, boolean nearest, int hidden) {}
 
   /**
    * What a start would do.
    *
+   * @param at when it is to start, unless that is now
    * @param start carries the digest of the planned definition
    * @param edit leads back to the form
    */
   public record Plan(
-      String title, PlanAnswer plan, StartRequest request, ActionForm start, ActionForm edit) {}
+      String title, PlanAnswer plan, StartRequest request, Optional<Instant> at, ActionForm start, ActionForm edit) {}
 }

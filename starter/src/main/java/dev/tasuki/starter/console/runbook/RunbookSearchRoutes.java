@@ -23,6 +23,7 @@ import io.micronaut.scheduling.annotation.ExecuteOn;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import dev.tasuki.starter.run.Runs;
 
 /** The list of runbooks, and the search that Slack and the command line have. */
 @Controller(ConsoleLinks.ROOT + "/runbooks")
@@ -34,8 +35,10 @@ final class RunbookSearchRoutes {
   private final Visits visits;
   private final Runbooks runbooks;
   private final RunbookTitles titles;
+  private final Runs runs;
 
-  RunbookSearchRoutes(Visits visits, Runbooks runbooks, RunbookTitles titles) {
+  RunbookSearchRoutes(Visits visits, Runbooks runbooks, RunbookTitles titles, Runs runs) {
+    this.runs = runs;
     this.visits = visits;
     this.runbooks = runbooks;
     this.titles = titles;
@@ -54,7 +57,7 @@ final class RunbookSearchRoutes {
             .filter(word -> !word.isEmpty())
             .toList();
     if (words.isEmpty()) {
-      return new RunbookScreen.Listing(
+      return startable(visit,
           "",
           runbooks.all().stream()
               .map(one -> found(visit, one))
@@ -66,7 +69,7 @@ final class RunbookSearchRoutes {
         new RunbookSearch(runbooks.all().stream().flatMap(one -> one.source().stream()).toList())
             .search(words);
     boolean nearest = found.fitting().isEmpty();
-    return new RunbookScreen.Listing(
+    return startable(visit,
         typed,
         (nearest ? found.nearest() : found.fitting())
             .stream()
@@ -74,6 +77,16 @@ final class RunbookSearchRoutes {
                 .map(one -> found(visit, one))
                 .toList(),
         nearest);
+  }
+
+  /** Those that the reader may start, unless the address asks for all. */
+  private RunbookScreen.Listing startable(
+      Visit visit, String typed, List<Found> all, boolean nearest) {
+    List<Found> shown =
+        visit.query().find("all").isPresent()
+            ? all
+            : all.stream().filter(it -> runs.choices(visit.person(), it.runbook()).any()).toList();
+    return new RunbookScreen.Listing(typed, shown, nearest, all.size() - shown.size());
   }
 
   private Found found(Visit visit, StartableRunbook runbook) {

@@ -52,6 +52,12 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import dev.tasuki.protocol.api.DelayedStartRequest;
+import dev.tasuki.protocol.api.RepeatedStart;
+import dev.tasuki.starter.delayed.DelayedStarts;
+import dev.tasuki.starter.failure.RunsAgain;
+import dev.tasuki.starter.run.StartChoices;
+import java.time.Instant;
 
 /** From a runbook's form to its plan, and from the confirmed plan to the run. */
 @Controller(ConsoleLinks.ROOT + "/runbooks/{id}")
@@ -59,21 +65,27 @@ import java.util.stream.Stream;
 @ExecuteOn(TaskExecutors.BLOCKING)
 final class StartRoutes {
 
-  private final TasukiConfiguration configuration;
   private final Visits visits;
   private final Runbooks runbooks;
   private final RunbookTitles titles;
   private final Runs runs;
   private final TemporalRuns temporal;
+  private final RunsAgain again;
+  private final DelayedStarts delayed;
+  private final RunbookActivities activities;
 
   StartRoutes(
-      TasukiConfiguration configuration,
       Visits visits,
       Runbooks runbooks,
       RunbookTitles titles,
       Runs runs,
-      TemporalRuns temporal) {
-    this.configuration = configuration;
+      TemporalRuns temporal,
+ RunsAgain again,
+ DelayedStarts delayed,
+ RunbookActivities activities) {
+ this.again = again;
+ this.delayed = delayed;
+ this.activities = activities;
     this.visits = visits;
     this.runbooks = runbooks;
     this.titles = titles;
@@ -82,8 +94,20 @@ final class StartRoutes {
   }
 
   @Get
+  @Offers(UserCommand.RERUN)
   HttpResponse<?> show(HttpRequest<?> request, String id) {
-    return visits.show(request, visit -> form(visit, id, offered(visit, id)));
+    return visits.show(
+        request,
+        visit -> {
+          Optional<RepeatedStart> repeated =
+              visit.query().find("again").map(run -> again.of(visit.person(), run));
+          if (repeated.filter(it -> !it.request().runbook().equals(id)).isPresent()) {
+            throw visit.query().wrong("again");
+          }
+          StartRequest given =
+              repeated.map(RepeatedStart::request).orElseGet(() -> offered(visit, id));
+          return form(visit, id, given, repeated);
+        });
   }
 
   @Post
@@ -96,22 +120,23 @@ final class StartRoutes {
         visit ->
             switch (visit.form().order()) {
               case "plan" -> plan(visit, id);
-              case "edit" -> form(visit, id, typed(visit, id));
+              case "edit" -> form(visit, id, typed(visit, id), Optional.empty());
               case "start" -> start(visit, id);
               default -> throw visit.form().wrong("do");
             },
         visit ->
             visit.form().order().equals("start")
                 ? plan(visit, id)
-                : form(visit, id, typed(visit, id)));
+                : form(visit, id, typed(visit, id), Optional.empty()));
   }
 
-  private PageReply form(Visit visit, String id, StartRequest given) {
+  private PageReply form(Visit visit, String id, StartRequest given, Optional<RepeatedStart> repeated) {
     PageWords words = visit.words();
     StartableRunbook startable = runbooks.get(id);
     RunbookDefinition runbook = titles.definition(startable, words.language());
-    List<String> places = places(runbook.target());
-    List<String> modes = Stream.of(Mode.values()).map(Mode::word).toList();
+    StartChoices choices = runs.choices(visit.person(), runbook);
+    List<String> places = choices.targets();
+    List<String> modes = choices.modes().stream().map(Mode::word).toList();
     Input target =
         Input.select("target", words.text("web.target"), places, name -> name)
             .holding(given.target().orElse(places.size() == 1 ? places.getFirst() : ""));
@@ -130,13 +155,17 @@ final class StartRoutes {
                         words.text("web.mode"),
                         modes,
                         word -> words.text("web.mode." + word + ".about"))
-                    .holding(given.mode().orElse(Mode.DRY_RUN.word())),
+                    .holding(choices.initialMode(given.mode())),
                 Input.line("reason", words.text("web.reason"))
                     .optional()
                     .holding(given.reason().orElse("")),
                 Input.line("incident", words.text("web.incident"))
                     .optional()
-                    .holding(given.incident().orElse("")));
+                    .holding(given.incident().orElse("")),
+                Input.moment("at", words.text("delayed.field"), visit.form().picked("at"), words)
+                    .optional()
+                    .withHint(words.text("delayed.field.hint")));
+    boolean drill = given.drill().orElse(false);
     PinnedRunbook pinned =
         startable
             .source()
@@ -148,18 +177,23 @@ final class StartRoutes {
             runbook,
             startable.risk(),
             FlowNode.of(PlannedSteps.of(pinned, KnownText.beforeAnyStart(words.language()))),
-            form));
+            Optional.of(drill ? form.carrying("drill", true) : form).filter(_ -> choices.any()),
+            repeated,
+            activities.of(visit, id)));
   }
 
   private PageReply plan(Visit visit, String id) {
     PageWords words = visit.words();
     StartRequest request = typed(visit, id);
     PlanAnswer plan = runs.plan(visit.person(), request);
+    Optional<Instant> at = visit.form().picked("at");
+    at.ifPresent(time -> DelayedStarts.checkTime(time, words.now()));
+    String label =
+        at.isPresent()
+            ? words.text("delayed.button")
+            : words.text("web.plan.start." + request.mode().orElseThrow());
     ActionForm start =
-        carrying(
-                ActionForm.of(
-                    "start", words.text("web.plan.start." + request.mode().orElseThrow())),
-                visit.form())
+        carrying(ActionForm.of("start", label), visit.form())
             .primary()
             .carrying("definition", plan.definitionDigest());
     return new PageReply.Screen(
@@ -168,6 +202,7 @@ final class StartRoutes {
             titles.of(id, words.language()),
             plan,
             request,
+            at,
             needsTyping(request, plan)
                 ? start.asking(
                     Input.line("confirm", words.text("web.plan.type", plan.target().name())))
@@ -183,6 +218,15 @@ final class StartRoutes {
         && !ParameterText.narrow(visit.form().get("confirm")).equals(plan.target().name())) {
       throw new RunbookException(
           RunbookError.CONFIRMATION_MISSING, Text.of("console.type-target", plan.target().name()));
+    }
+    Optional<Instant> at = visit.form().picked("at");
+    if (at.isPresent()) {
+      var _ =
+          delayed.add(
+              visit.person(),
+              new DelayedStartRequest(request, at.get()),
+              Optional.of(visit.form().clickId()));
+      return new PageReply.Moved(PagePaths.delayedStarts(), visit.words().text("delayed.taken"));
     }
     StartAnswer answer = runs.start(visit.person(), request, Optional.of(visit.form().clickId()));
     return new PageReply.Moved(
@@ -215,7 +259,7 @@ final class StartRoutes {
         form.find("reason"),
         Optional.empty(),
         form.find("incident"),
-        Optional.empty());
+        form.find("drill").map(_ -> true));
   }
 
   /** What a link fills in: from an incident, from a run that only looked, or from its proposal. */
@@ -251,13 +295,5 @@ final class StartRoutes {
         Optional.empty(),
         from.flatMap(run -> temporal.known(run.id()).incident()).or(() -> query.find("incident")),
         Optional.empty());
-  }
-
-  private List<String> places(TargetKind kind) {
-    Set<String> own =
-        kind == TargetKind.CLUSTER
-            ? configuration.clusters().keySet()
-            : configuration.accounts().keySet();
-    return Stream.concat(own.stream(), configuration.rings().keySet().stream()).toList();
   }
 }

@@ -29,7 +29,8 @@ public record RunFilter(
     Optional<String> person,
     Optional<Instant> since,
     Optional<Instant> until,
-    int page) {
+    int page,
+    Optional<String> runbook) {
   /** So many runs are listed at once. */
   public static final int PAGE = 100;
 
@@ -44,6 +45,23 @@ public record RunFilter(
           Optional.empty(),
           Optional.empty(),
           1);
+
+  /** For the runs of all runbooks. */
+  public RunFilter(
+      Optional<RunState> state,
+      Optional<String> target,
+      Optional<String> person,
+      Optional<Instant> since,
+      Optional<Instant> until,
+      int page) {
+    this(state, target, person, since, until, page, Optional.empty());
+  }
+
+  /** The same for only one runbook, if one is named; {@code USAGE_WRONG} if that can be no id. */
+  public RunFilter ofRunbook(Optional<String> id) {
+    Optional<String> checked = id.map(name -> quotable(name, Text.of("filter.runbook")));
+    return new RunFilter(state, target, person, since, until, page, checked);
+  }
 
   /**
    * As it is written in a request.

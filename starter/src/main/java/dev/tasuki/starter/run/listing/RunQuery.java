@@ -62,6 +62,7 @@ public record RunQuery(NamespaceAttributes found, String text) {
   RunQuery of(RunFilter filter) {
     RunQuery some = filter.state().map(this::in).orElse(this);
     some = filter.target().map(some::on).orElse(some);
+    some = filter.runbook().map(id -> "WorkflowType = '" + id + "'").map(some::and).orElse(some);
     some = filter.person().map(some::by).orElse(some);
     // Temporal knows when the last execution of a run began, which is never before the run.
     some = filter.since().map(at -> "StartTime >= '" + at + "'").map(some::and).orElse(some);

@@ -43,10 +43,11 @@ public final class Dialogs {
           "freezes",
           "breakers",
           "schedules",
+          "delayed",
           "alerts",
           "drill");
   private static final Set<String> BUTTONS_WITHOUT_WINDOW =
-      Set.of(ApprovalReference.APPROVE, IncidentButtons.of("acknowledge"));
+      Set.of(ApprovalReference.APPROVE, IncidentButtons.of("acknowledge"), DelayedDialog.CANCEL);
 
   private final Map<String, BiFunction<PersonRequest, TypedCommand, SlackReply>> words =
       new TreeMap<>();
@@ -94,6 +95,12 @@ public final class Dialogs {
           (visit, typed) ->
               typed.words().isEmpty() ? search.typed(visit, typed) : start.typed(visit, typed));
     }
+    word(UserCommand.RERUN, start::typedAgain);
+    buttons.put(RunButtons.AGAIN, visit -> start.again(visit, visit.request().value()));
+    DelayedDialog delayed = new DelayedDialog(service);
+    word(UserCommand.LIST_DELAYED, delayed::list);
+    word(UserCommand.CANCEL_DELAYED, delayed::typedCancel);
+    buttons.put(DelayedDialog.CANCEL, visit -> delayed.cancel(visit, visit.request().value()));
     word(UserCommand.LIST_RUNS, run::status, "status");
     word(UserCommand.SHOW_RUN, run::show);
     word(UserCommand.APPROVE, run::show);

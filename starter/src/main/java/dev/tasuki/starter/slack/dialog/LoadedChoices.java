@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import dev.tasuki.runbook.check.CheckedRunbook;
 
 /** The options of menus that load while a person types. */
 record LoadedChoices(RunService service, TasukiConfiguration configuration) {
@@ -53,14 +54,23 @@ record LoadedChoices(RunService service, TasukiConfiguration configuration) {
                           visit.person(), start.runbook(), cluster, source, typed(request)))
               .orElse(List.of()));
     }
-    String kind =
-        source.equals(StartForm.TARGET) ? request.json().path("block_id").asText() : source;
+    Collection<String> names = source.equals(StartForm.TARGET) ? targets(visit) : configured(source);
     return new SlackReply.Options(
-        configured(kind).stream()
+        names.stream()
             .filter(name -> name.contains(typed(request)) && Option.fits(name))
             .limit(InputElement.MOST_OPTIONS)
             .map(Option::of)
             .toList());
+  }
+
+  /** Those on which the person may start the form's runbook. */
+  private List<String> targets(PersonRequest visit) {
+    String id = Json.read(visit.request().note(), StartRequest.class).runbook();
+    return service.runbooks().stream()
+        .map(CheckedRunbook::definition)
+        .filter(runbook -> runbook.id().equals(id))
+        .flatMap(runbook -> service.startable(visit.person(), runbook).targets().stream())
+        .toList();
   }
 
   /** What was typed can always be chosen: the cluster may be what is broken. */

@@ -154,6 +154,12 @@ record RunDialog(
       blocks.add(Block.Context.of(visit.text("dialog.more", Integer.toString(needs.size()))));
     }
     blocks.addAll(run);
+    if (service.offersAgain(visit.person(), view)) {
+      blocks.add(
+          new Block.Actions(
+              "again",
+              List.of(Block.Button.of(visit.text("again.button"), RunButtons.AGAIN, view.id()))));
+    }
     return visit.window("dialog.run", DrillMark.on(blocks, view, visit.language()));
   }
 

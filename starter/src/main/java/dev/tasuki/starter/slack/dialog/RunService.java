@@ -24,6 +24,12 @@ import dev.tasuki.starter.lock.RunLocks;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import dev.tasuki.protocol.api.DelayedStart;
+import dev.tasuki.protocol.api.DelayedStartRequest;
+import dev.tasuki.protocol.api.RepeatedStart;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.starter.run.StartChoices;
 
 /**
  * What users in Slack can do to runs, by the same rules as everywhere. Each method throws a {@link
@@ -32,6 +38,22 @@ import java.util.Optional;
 public interface RunService {
   /** The same {@code requestId} of the same person is the same run. */
   StartAnswer start(Person person, StartRequest request, String requestId);
+
+  /** Where and how the person may start a runbook. */
+  StartChoices startable(Person person, RunbookDefinition runbook);
+
+  /** The start that repeats a run, which is found as by {@link #page}; nothing is started. */
+  RepeatedStart repetition(Person person, String run);
+
+  /** Whether the person can be offered to repeat this run. */
+  boolean offersAgain(Person person, RunView run);
+
+  /** As {@link #start}, at a later time. */
+  DelayedStart startLater(Person person, DelayedStartRequest request, String requestId);
+
+  List<DelayedStart> delayedStarts(Person person);
+
+  Answer cancelDelayed(Person person, String id);
 
   /** As {@link FixStarts#start}. */
   FixStarts.FixStart fix(Person person, String run, int number);

@@ -64,7 +64,7 @@ record SearchDialog(RunService service) {
         .results()
         .forEach(label -> labels.putIfAbsent(label.group(1), label.group(2)));
     List<Block> rows =
-        new RunbookSearch(service.runbooks())
+        new RunbookSearch(startable(visit))
             .rank(alerts, "", text).stream()
                 .limit(MOST_ABOUT)
                 .map(
@@ -90,11 +90,11 @@ record SearchDialog(RunService service) {
           visit,
           "",
           "dialog.search.found",
-          service.runbooks().stream()
+          startable(visit).stream()
               .map(runbook -> row(visit, runbook, "", Map.of(), ""))
               .toList());
     }
-    RunbookSearch.Found found = new RunbookSearch(service.runbooks()).search(words);
+    RunbookSearch.Found found = new RunbookSearch(startable(visit)).search(words);
     List<Ranked> shown = found.fitting().isEmpty() ? found.nearest() : found.fitting();
     String otherwise = shown.isEmpty() ? "dialog.search.none" : "dialog.search.nearest";
     return results(
@@ -104,6 +104,12 @@ record SearchDialog(RunService service) {
         shown.stream()
             .map(one -> row(visit, one.runbook(), one.because(visit.language()), Map.of(), ""))
             .toList());
+  }
+
+  private List<CheckedRunbook> startable(PersonRequest visit) {
+    return service.runbooks().stream()
+        .filter(runbook -> service.startable(visit.person(), runbook.definition()).any())
+        .toList();
   }
 
   private static SlackReply results(

@@ -35,6 +35,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import dev.tasuki.protocol.api.DelayedStartRequest;
+import dev.tasuki.protocol.api.RepeatedStart;
+import dev.tasuki.values.type.MomentText;
+import java.time.Instant;
+import java.util.stream.Stream;
 
 /** From a form or a typed line to the plan, and from its confirmation to the run. */
 record StartDialog(
@@ -48,13 +53,19 @@ record StartDialog(
    *
    * @param request with the target and the digest of the definition
    * @param cause the same for two clicks on one button, so that they are one run
+   * @param at when it is to start, unless that is now
    */
-  record Shown(StartRequest request, String cause) {}
+  record Shown(StartRequest request, String cause, Optional<Instant> at) {
+    Shown(StartRequest request, String cause) {
+      this(request, cause, Optional.empty());
+    }
+  }
 
   /** A line that lacks something opens the form. Nothing is changed without a confirmed plan. */
   SlackReply typed(PersonRequest visit, TypedCommand typed) {
     RunbookDefinition runbook = form.runbook(visit, typed.subject().orElseThrow());
     StartRequest request = here(visit, request(runbook, typed));
+    Optional<Instant> at = timeOption(runbook, typed).map(name -> time(typed.option(name).orElseThrow()));
     boolean plans = typed.verb().equals("plan");
     boolean lacks =
         runbook.parameters().stream()
@@ -63,9 +74,9 @@ record StartDialog(
                     one.required()
                         && Collections.disjoint(one.names(), request.parameters().keySet()));
     if (lacks || form.lacksTarget(runbook, request) || (typed.named().isEmpty() && !plans)) {
-      return form.open(visit, request);
+      return form.open(visit, request, at, List.of());
     }
-    Shown asked = new Shown(request, visit.request().clickId());
+    Shown asked = new Shown(request, visit.request().clickId(), at);
     if (plans) {
       return plan(visit, asked);
     }
@@ -83,7 +94,7 @@ record StartDialog(
                 .confirmation()
                 .map(given -> given.isOf(plan) ? "dialog.plan.mistyped" : "dialog.plan.other")
                 .orElse("dialog.plan.first")));
-    lines.addAll(words(visit, plan, request));
+    lines.addAll(words(visit, plan, asked));
     String again =
         SlackText.code(
             SlackApp.COMMAND + " " + typed.text() + " " + Confirmation.asked(plan), 2_800);
@@ -114,7 +125,7 @@ record StartDialog(
         ParameterFields.mistakes(
             visit, form.fields(visit, request.runbook()), request.parameters());
     return mistakes.isEmpty()
-        ? plan(visit, new Shown(request, visit.request().clickId()))
+        ? plan(visit, new Shown(request, visit.request().clickId(), StartForm.time(visit)))
         : new SlackReply.Mistakes(mistakes);
   }
 
@@ -134,6 +145,19 @@ record StartDialog(
                     Optional.of(view.reasonForExecution()).filter(reason -> !reason.isEmpty()),
                     Optional.empty())),
             "slack-" + view.start().firstRunId()));
+  }
+
+  /** The plan of a run with the inputs of an earlier one; its form if something differs. */
+  SlackReply again(PersonRequest visit, String run) {
+    RepeatedStart again = service.repetition(visit.person(), run);
+    return again.differences().isEmpty()
+        ? plan(visit, new Shown(again.request(), visit.request().clickId()))
+        : form.open(visit, again.request(), Optional.empty(), again.differences());
+  }
+
+  SlackReply typedAgain(PersonRequest visit, TypedCommand typed) {
+    typed.allow();
+    return again(visit, typed.subject().orElseThrow(() -> Declined.usage("dialog.again.usage")));
   }
 
   /** Leads to the approval request of a fix; to its plan or form if it cannot be started so. */
@@ -169,7 +193,7 @@ record StartDialog(
                 + visit.text("dialog.mode." + asked.request().mode().orElse(Mode.DRY_RUN.word()))
                 + "*",
             Block.Button.of(visit.text("dialog.plan.edit"), StartForm.FORM, "edit")));
-    blocks.addAll(Lines.sections(words(visit, plan, asked.request())));
+    blocks.addAll(Lines.sections(words(visit, plan, asked)));
     blocks.addAll(
         ScriptBlocks.of(
             ScriptCard.of(plan.scripts(), visit.language()),
@@ -196,12 +220,20 @@ record StartDialog(
     return start(visit, shown);
   }
 
-  private List<String> words(PersonRequest visit, PlanAnswer plan, StartRequest request) {
-    return PlanWords.of(
-        plan, form.runbook(visit, plan.runbook()).title(), request, visit.language());
+  private List<String> words(PersonRequest visit, PlanAnswer plan, Shown asked) {
+    String title = form.runbook(visit, plan.runbook()).title();
+    return Stream.concat(
+            PlanWords.of(plan, title, asked.request(), visit.language()).stream(),
+            asked.at().stream()
+                .map(at -> visit.text("dialog.delayed.plan", SlackText.date(at)) + " " + visit.text("delayed.about")))
+        .toList();
   }
 
   private SlackReply start(PersonRequest visit, Shown shown) {
+    if (shown.at().isPresent()) {
+      DelayedStartRequest later = new DelayedStartRequest(shown.request(), shown.at().get());
+      return DelayedDialog.taken(visit, service.startLater(visit.person(), later, shown.cause()));
+    }
     String title = form.runbook(visit, shown.request().runbook()).title();
     StartAnswer answer = service.start(visit.person(), shown.request(), shown.cause());
     List<String> lines = new ArrayList<>(List.of("*" + SlackText.line(title, 300) + "*"));
@@ -249,11 +281,23 @@ record StartDialog(
             .confirmed(
                 Optional.of(plan.target()).filter(Target::isPlace).map(Target::name),
                 plan.definitionDigest()),
-        asked.cause());
+        asked.cause(), asked.at());
   }
 
   private static boolean executes(StartRequest request) {
     return request.mode().equals(Optional.of(Mode.EXECUTE.word()));
+  }
+
+  /** The option that names the time of the start; {@code at} may be a parameter's name. */
+  private static Optional<String> timeOption(RunbookDefinition runbook, TypedCommand typed) {
+    return Stream.of("run.at", "at")
+        .filter(name -> typed.option(name).isPresent())
+        .filter(name -> runbook.parameters().stream().noneMatch(it -> it.names().contains(name)))
+        .findFirst();
+  }
+
+  private static Instant time(String typed) {
+    return MomentText.parse(typed).orElseThrow(() -> Declined.usage("dialog.delayed.time", typed));
   }
 
   private static StartRequest request(RunbookDefinition runbook, TypedCommand typed) {
@@ -277,6 +321,7 @@ record StartDialog(
     if (drill.isPresent() && !drill.get().matches("(?i)true|false")) {
       throw Declined.usage("dialog.typed.drill", drill.get());
     }
+    timeOption(runbook, typed).ifPresent(rest::remove);
     if (!rest.isEmpty()) {
       throw new Declined(
           RunbookError.PARAMETER_INVALID, "dialog.start.parameter", runbook.id(), rest.firstKey());

@@ -25,11 +25,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import dev.tasuki.starter.run.StartChoices;
+import dev.tasuki.values.type.MomentText;
+import java.time.Instant;
 
 /** The form that starts a runbook: target, parameters, mode and reason. */
 record StartForm(RunService service, LoadedChoices choices) {
   static final String FORM = "tasuki.start-form";
   static final String TARGET = "tasuki.target";
+  private static final String TIME = "at";
 
   /** {@code cluster}, {@code account} or {@code none}; also the name of the target's field. */
   static String kindOf(RunbookDefinition runbook) {
@@ -78,12 +82,13 @@ record StartForm(RunService service, LoadedChoices choices) {
 
   /** From the plan back to the form. */
   SlackReply reopen(PersonRequest visit) {
-    return open(visit, Json.read(visit.request().note(), StartDialog.Shown.class).request());
+    StartDialog.Shown shown = Json.read(visit.request().note(), StartDialog.Shown.class);
+    return open(visit, shown.request(), shown.at(), List.of());
   }
 
   /** Slack asks for choices without the other fields, so the form has to carry the target. */
   SlackReply targetChosen(PersonRequest visit) {
-    return open(visit, read(visit));
+    return open(visit, read(visit), time(visit), List.of());
   }
 
   /** Whether the form has to ask where. */
@@ -92,9 +97,19 @@ record StartForm(RunService service, LoadedChoices choices) {
   }
 
   SlackReply open(PersonRequest visit, StartRequest given) {
+    return open(visit, given, Optional.empty(), List.of());
+  }
+
+  /** The same with a time for the start, and with warnings above the fields. */
+  SlackReply open(
+      PersonRequest visit, StartRequest given, Optional<Instant> at, List<Text> warnings) {
     RunbookDefinition runbook = runbook(visit, given.runbook());
+    StartChoices allowed = service.startable(visit.person(), runbook);
+    if (!allowed.any()) {
+      throw new RunbookException(RunbookError.NOT_ALLOWED, Text.of("start.nowhere", runbook.id()));
+    }
     String kind = kindOf(runbook);
-    Collection<String> places = choices.configured(kind);
+    List<String> places = allowed.targets();
     Optional<String> target =
         given
             .target()
@@ -105,6 +120,8 @@ record StartForm(RunService service, LoadedChoices choices) {
         .summary()
         .filter(text -> !text.isBlank())
         .ifPresent(text -> blocks.add(Block.Context.of(SlackText.line(text, 600))));
+    warnings.forEach(
+        text -> blocks.add(Block.Section.of(SlackText.line(text.in(visit.language()), 600))));
     if (runbook.target() != TargetKind.NONE) {
       blocks.add(
           Block.Input.of(
@@ -125,14 +142,22 @@ record StartForm(RunService service, LoadedChoices choices) {
             visit.text("dialog.form.mode"),
             InputElement.among(
                 "radio_buttons",
-                Stream.of(Mode.values())
+                allowed.modes().stream()
                     .map(
                         mode ->
                             InputElement.Option.of(
                                 visit.text("dialog.mode." + mode.word()), mode.word()))
                     .toList(),
-                List.of(given.mode().orElse(Mode.DRY_RUN.word())))));
+                List.of(allowed.initialMode(given.mode())))));
     blocks.add(visit.reason(given.reason().orElse("")).optionalIf(true));
+    InputElement picker = InputElement.of("datetimepicker");
+    blocks.add(
+        Block.Input.of(
+                TIME,
+                visit.text("delayed.field"),
+                at.map(it -> picker.with("initial_date_time", it.getEpochSecond())).orElse(picker))
+            .withHint(visit.text("delayed.field.hint"))
+            .optionalIf(true));
     return visit.form(
         "dialog.form",
         FORM,
@@ -147,6 +172,11 @@ record StartForm(RunService service, LoadedChoices choices) {
                 given.incident(),
                 given.drill())),
         blocks);
+  }
+
+  /** The later time that was picked for the start. */
+  static Optional<Instant> time(PersonRequest visit) {
+    return visit.request().values(TIME).stream().findFirst().flatMap(MomentText::parse);
   }
 
   StartRequest read(PersonRequest visit) {

@@ -38,7 +38,10 @@ public final class SlackHelp {
               usage("plan", "plan RUNBOOK [NAME=VALUE...]"),
               usage(
                   "start",
-                  "start RUNBOOK [NAME=VALUE...] [--target TARGET] [--mode MODE] [--reason TEXT] [--incident ID] [--drill]")),
+                  "start RUNBOOK [NAME=VALUE...] [--target TARGET] [--mode MODE] [--reason TEXT] [--incident ID] [--drill] [--at TIME]"),
+              usage("rerun", "rerun RUN"),
+              usage("delayed", "delayed"),
+              usage("delayed-cancel", "delayed cancel ID")),
           section(
               "answer",
               usage("approve", "approve RUN"),

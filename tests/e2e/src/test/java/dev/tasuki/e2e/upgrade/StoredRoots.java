@@ -79,6 +79,8 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import dev.tasuki.protocol.api.DelayedStart;
+import dev.tasuki.starter.delayed.DelayedStartWorkflow;
 
 /** Where stored values begin, by names that do not depend on those of classes. */
 final class StoredRoots {
@@ -219,6 +221,7 @@ final class StoredRoots {
     add("failure details", FailureDetails.class);
     add("memo " + RunMemo.WAITING, Waiting.class);
     add("memo " + RunMemo.LINE, RunLine.class);
+    add("memo " + DelayedStartWorkflow.REQUESTED, DelayedStart.class);
     add("memo " + LockMemo.KEY, LockMemo.class);
     add("payload label", named("ProofLabel"));
     add("payload reference", named("StoredPayload"));

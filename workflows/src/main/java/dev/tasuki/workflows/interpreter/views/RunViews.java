@@ -113,6 +113,10 @@ public final class RunViews {
     return new OpenItems(approvals, held, asked, List.of());
   }
 
+  public List<String> objects() {
+    return new TouchedObjects(run).names();
+  }
+
   public Rerun failedItems() {
     return new FailedItems(run).find();
   }
