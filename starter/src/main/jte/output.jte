@@ -6,7 +6,7 @@
 !{var words = visit.words(); var run = page.run(); var searched = visit.query().get("q"); var one = visit.query().get("log");}
 @template.parts.layout(visit = visit, title = words.text("web.output"), section = "", every = run.state().ended() || !searched.isEmpty() ? 0 : 2, body = @`
   <header class="top">
-    <div class="grow">
+    <div class="grow whole">
       <h1>${words.text("web.output")}</h1>
       <p class="muted"><a href="${PagePaths.run(run.id())}">${run.title()}</a></p>
     </div>

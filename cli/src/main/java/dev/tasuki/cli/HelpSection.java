@@ -44,15 +44,18 @@ import dev.tasuki.cli.run.AbortCommand;
 import dev.tasuki.cli.run.AnswerCommand;
 import dev.tasuki.cli.run.ApproveCommand;
 import dev.tasuki.cli.run.CloseCommand;
+import dev.tasuki.cli.run.DelayedCommand;
 import dev.tasuki.cli.run.DenyCommand;
 import dev.tasuki.cli.run.DiagnoseCommand;
 import dev.tasuki.cli.run.DoneCommand;
 import dev.tasuki.cli.run.FailuresCommand;
 import dev.tasuki.cli.run.FixCommand;
 import dev.tasuki.cli.run.LocksCommand;
+import dev.tasuki.cli.run.LogsCommand;
 import dev.tasuki.cli.run.McpCommand;
 import dev.tasuki.cli.run.PassCommand;
 import dev.tasuki.cli.run.PlanCommand;
+import dev.tasuki.cli.run.RerunCommand;
 import dev.tasuki.cli.run.RerunFailedCommand;
 import dev.tasuki.cli.run.RetryCommand;
 import dev.tasuki.cli.run.RetryFailedCommand;
@@ -73,9 +76,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
-import dev.tasuki.cli.run.DelayedCommand;
-import dev.tasuki.cli.run.LogsCommand;
-import dev.tasuki.cli.run.RerunCommand;
 
 /** The commands of {@code tasuki} by reader, in the order of its help. Add a new command here. */
 public enum HelpSection {

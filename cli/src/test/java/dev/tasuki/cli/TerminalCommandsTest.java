@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Model.CommandSpec;
 
 final class TerminalCommandsTest {
-  /** These connect to a starter, operate it, or show another view of an incident. */
+  /** These connect to a starter, operate it, or show another view of an incident or a run. */
   private static final Set<String> NO_COMMAND_OF_THEIR_OWN =
-      Set.of("login", "open", "mcp", "reload", "incident log", "incident summary");
+      Set.of("login", "open", "mcp", "reload", "incident log", "incident summary", "logs");
 
   private final SortedMap<String, CommandSpec> typed = new TreeMap<>();
 

@@ -4,6 +4,9 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.client.CallbackWorkflow;
 import dev.tasuki.starter.client.Callbacks;
+import dev.tasuki.starter.delayed.DelayedStartWorkflow;
+import dev.tasuki.starter.delayed.DueStarts;
+import dev.tasuki.starter.delayed.TemporalDelays;
 import dev.tasuki.starter.drill.DrillControl;
 import dev.tasuki.starter.drill.DrillsOfTarget;
 import dev.tasuki.starter.incident.DiagnosesWorkflow;
@@ -38,9 +41,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import dev.tasuki.starter.delayed.DelayedStartWorkflow;
-import dev.tasuki.starter.delayed.DueStarts;
-import dev.tasuki.starter.delayed.TemporalDelays;
 
 /**
  * What the starter does unasked: it keeps the schedules, and works on them, on call-backs, on

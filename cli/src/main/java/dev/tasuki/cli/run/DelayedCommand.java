@@ -48,7 +48,9 @@ public final class DelayedCommand extends ServerCommand {
 
   @Command(name = "cancel", description = "Cancels a start that waits for its time.")
   static final class Cancel extends ServerCommand {
-    @Parameters(paramLabel = "ID", description = "The id that its run would have, or its last part.")
+    @Parameters(
+        paramLabel = "ID",
+        description = "The id that its run would have, or its last part.")
     String id = "";
 
     @Override

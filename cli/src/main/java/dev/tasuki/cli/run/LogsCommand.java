@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "logs", description = "Prints what the scripts of a run have printed, as plain text.")
+@Command(
+    name = "logs",
+    description = "Prints what the scripts of a run have printed, as plain text.")
 public final class LogsCommand extends OneRunCommand {
   @Option(
       names = "--search",

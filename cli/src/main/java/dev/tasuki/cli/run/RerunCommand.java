@@ -23,16 +23,24 @@ import picocli.CommandLine.Option;
       "It is checked and approved like any other start."
     })
 public final class RerunCommand extends OneRunCommand {
-  @Option(names = "-p", paramLabel = "NAME=VALUE", description = "Replaces a parameter. Repeatable.")
+  @Option(
+      names = "-p",
+      paramLabel = "NAME=VALUE",
+      description = "Replaces a parameter. Repeatable.")
   Map<String, String> parameters = new LinkedHashMap<>();
 
-  @Option(names = "--mode", paramLabel = "MODE", description = "Replaces the mode: dry-run, diagnose or execute.")
+  @Option(
+      names = "--mode",
+      paramLabel = "MODE",
+      description = "Replaces the mode: dry-run, diagnose or execute.")
   @Nullable String mode;
 
   @Option(names = "--reason", paramLabel = "TEXT", description = "Replaces the reason.")
   @Nullable String reason;
 
-  @Option(names = "--changed", description = "With --yes, starts it even if the runbook has changed since.")
+  @Option(
+      names = "--changed",
+      description = "With --yes, starts it even if the runbook has changed since.")
   boolean changed;
 
   @Mixin StartFlow flow = new StartFlow();
@@ -44,7 +52,9 @@ public final class RerunCommand extends OneRunCommand {
     StartRequest first = again.request();
     String chosen = Optional.ofNullable(mode).or(first::mode).orElseThrow();
     flow.check(this, chosen);
-    again.differences().forEach(text -> terminal().complain(TerminalText.line(text.in(language()))));
+    again
+        .differences()
+        .forEach(text -> terminal().complain(TerminalText.line(text.in(language()))));
     if (flow.yes && !changed && !again.differences().isEmpty()) {
       throw new CliException(ExitCode.NO, text("cli.again.changed"));
     }

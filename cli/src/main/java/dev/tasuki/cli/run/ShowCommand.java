@@ -10,6 +10,7 @@ import dev.tasuki.runs.view.loop.ItemState;
 import dev.tasuki.runs.view.loop.LoopItem;
 import dev.tasuki.runs.view.loop.LoopView;
 import dev.tasuki.values.json.Json;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import java.nio.charset.StandardCharsets;
 
 @Command(name = "show", description = "Shows a run's state, its changes and what to do next.")
 public final class ShowCommand extends OneRunCommand {
@@ -48,7 +48,10 @@ public final class ShowCommand extends OneRunCommand {
       description = "Shows the steps of this loop item, by its name or its path.")
   String item = "";
 
-  @Option(names = "--csv", paramLabel = "OUTPUT", description = "Prints this output, a list, as CSV.")
+  @Option(
+      names = "--csv",
+      paramLabel = "OUTPUT",
+      description = "Prints this output, a list, as CSV.")
   String csv = "";
 
   @Override

@@ -1,23 +1,17 @@
 package dev.tasuki.cli.run;
 
-import dev.tasuki.cli.Api;
-import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
-import dev.tasuki.cli.Output;
-import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Text;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 @Command(
     name = "start",

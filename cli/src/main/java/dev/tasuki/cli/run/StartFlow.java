@@ -64,22 +64,31 @@ final class StartFlow {
       show(command, plan);
       if (!yes) {
         later.ifPresent(
-            time -> command.terminal().complain(command.text("cli.delayed.plan", DelayedCommand.time(command, time))));
+            time ->
+                command
+                    .terminal()
+                    .complain(
+                        command.text("cli.delayed.plan", DelayedCommand.time(command, time))));
         confirm(command, wanted.runbook(), plan.target());
       }
       request =
           wanted.confirmed(
-              Optional.of(plan.target()).filter(Target::isPlace).map(Target::name).or(wanted::target),
+              Optional.of(plan.target())
+                  .filter(Target::isPlace)
+                  .map(Target::name)
+                  .or(wanted::target),
               plan.definitionDigest());
     }
     if (later.isPresent()) {
       return command.print(
-          api.post("delayed-starts", new DelayedStartRequest(request, later.get()), DelayedStart.class),
+          api.post(
+              "delayed-starts", new DelayedStartRequest(request, later.get()), DelayedStart.class),
           start -> command.terminal().fitted(DelayedCommand.told(command, start)));
     }
     Api.Reply<StartAnswer> reply = api.post("runs", request, StartAnswer.class);
     command.print(
-        reply, started -> command.terminal().fitted(StartCommand.told(started, mode, command.language())));
+        reply,
+        started -> command.terminal().fitted(StartCommand.told(started, mode, command.language())));
     return watch
         ? new RunWatch(api, command.terminal(), command.output, command.language(), false)
             .afterStart(reply.value().id())
@@ -93,7 +102,8 @@ final class StartFlow {
     String typed = at;
     Optional<Duration> delay = DurationText.parse(typed);
     if (delay.isPresent()) {
-      return Optional.of(command.terminal().clock().instant().plus(delay.get()).truncatedTo(ChronoUnit.SECONDS));
+      return Optional.of(
+          command.terminal().clock().instant().plus(delay.get()).truncatedTo(ChronoUnit.SECONDS));
     }
     // A day alone would be taken for its last second.
     if (!typed.contains(":")) {

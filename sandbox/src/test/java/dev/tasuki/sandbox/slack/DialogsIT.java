@@ -65,7 +65,8 @@ class DialogsIT {
             "plain_text_input",
             "external_select",
             "radio_buttons",
-            "plain_text_input");
+            "plain_text_input",
+            "datetimepicker");
     assertThat(alice.choices("cluster", "Ｂ")).containsExactly("prod-b");
     assertThat(alice.choices("parameter:helper", "")).containsExactly("alice", "bob");
     alice.fill("cluster", "prod-a").awaitWindow("prod-a");

@@ -4,15 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.protocol.api.CloseRequest;
 import dev.tasuki.protocol.api.FreezeRequest;
+import dev.tasuki.protocol.api.RepeatedStart;
 import dev.tasuki.protocol.api.ScheduleRequest;
+import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.TakeRequest;
 import dev.tasuki.protocol.command.FrontEnd;
+import dev.tasuki.record.Mode;
 import dev.tasuki.runs.signed.BrokenGate;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.loop.ItemGroup;
 import dev.tasuki.runs.view.loop.ItemState;
 import dev.tasuki.runs.view.loop.LeftOut;
 import dev.tasuki.runs.view.loop.LoopView;
+import dev.tasuki.slack.run.RunButtons;
+import dev.tasuki.starter.run.StartChoices;
 import dev.tasuki.starter.slack.dialog.Dialogs;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
@@ -142,6 +147,50 @@ final class SlackCommandsTest {
     alice.submit();
     assertThat(alice.awaitTold("is started on the failed items").text())
         .contains(Views.RUN + "-again");
+  }
+
+  @Test
+  void aStartWithATimeWaitsAndIsListedAndCancelled() throws Exception {
+    told("start node-replace node=n1 target=prod-a --at tomorrow", "is not a time with its zone");
+    told("start node-replace node=n1 target=prod-a --at 2027-01-08T22:00+09:00", "will start");
+
+    assertThat(fixture.service.starts).isEmpty();
+    assertThat(fixture.service.orders)
+        .singleElement()
+        .hasFieldOrPropertyWithValue("at", Instant.parse("2027-01-08T13:00:00Z"));
+    told("delayed", "Delayed starts");
+    told("delayed cancel abcdefghij", "Cancelled abcdefghij");
+    told("delayed", "No start is waiting");
+  }
+
+  @Test
+  void aRunIsRepeatedFromItsPlanOrFromItsFormIfItsRunbookHasChanged() throws Exception {
+    StartRequest first =
+        new StartRequest(
+            "node-replace",
+            Optional.of("prod-a"),
+            new TreeMap<>(Map.of("node", "n1")),
+            Optional.of("diagnose"),
+            Optional.empty(),
+            Optional.empty());
+    fixture.service.repetition = Optional.of(new RepeatedStart(Views.RUN, first, false, List.of()));
+    alice.command("show 7f3");
+    alice.awaitWindow("Run again");
+    alice.clickInWindow(RunButtons.AGAIN, Views.RUN);
+    alice.awaitWindow("node=n1");
+    assertThat(fixture.service.starts).isEmpty();
+    alice.submit();
+    alice.awaitTold("Started");
+    assertThat(fixture.service.starts)
+        .containsExactly(first.confirmed(first.target(), Views.DIGEST));
+
+    fixture.service.repetition = Optional.of(new RepeatedStart(Views.RUN, first, true, List.of()));
+    fixture.service.startable = new StartChoices(List.of("prod-a"), List.of(Mode.DIAGNOSE));
+    alice.command("rerun 7f3");
+    assertThat(alice.awaitWindow("has changed since that run").json().toString())
+        .contains("\"diagnose\"")
+        .doesNotContain("\"execute\"");
+    assertThat(alice.choices("cluster", "")).containsExactly("prod-a");
   }
 
   @Test

@@ -15,6 +15,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.failure.OpenFailures;
+import dev.tasuki.starter.failure.RunsAgain;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
@@ -32,7 +33,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import dev.tasuki.starter.failure.RunsAgain;
 
 /** What each tool does, by the services that the API and Slack call too. */
 @Singleton
@@ -77,7 +77,8 @@ final class AgentTools {
       case DIAGNOSE -> start(agent, in, request(agent, in, Mode.DIAGNOSE));
       case PROPOSE -> start(agent, in, request(agent, in, Mode.EXECUTE));
       case RUN_AGAIN ->
- start(agent, in, again.identical(agent, in.required("run")).because(in.required("reason")));
+          start(
+              agent, in, again.identical(agent, in.required("run")).because(in.required("reason")));
       case GET_RUN -> settled(agent, runs.find(agent, in.required("run")), in, false);
       case LIST_OPEN -> open(agent);
       case GET_INCIDENT ->

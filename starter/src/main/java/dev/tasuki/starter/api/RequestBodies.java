@@ -8,6 +8,7 @@ import dev.tasuki.protocol.api.AnswerRequest;
 import dev.tasuki.protocol.api.CloseRequest;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.protocol.api.DelayedStartRequest;
 import dev.tasuki.protocol.api.DrillAbortRequest;
 import dev.tasuki.protocol.api.DrillRequest;
 import dev.tasuki.protocol.api.FreezeRequest;
@@ -24,12 +25,11 @@ import dev.tasuki.protocol.api.TakeRequest;
 import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.UnaryOperator;
-import dev.tasuki.protocol.api.DelayedStartRequest;
-import java.nio.charset.StandardCharsets;
 
 /** Reads the body of each request into its record, and names the fields that it requires. */
 final class RequestBodies {

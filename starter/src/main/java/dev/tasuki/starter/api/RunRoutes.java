@@ -1,22 +1,27 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.starter.output.RunOutput;
-import io.micronaut.http.HttpHeaders;
-import io.micronaut.http.annotation.Produces;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.runs.output.ScriptLog;
 import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.view.ResultTable;
 import dev.tasuki.runs.view.ReviewView;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.starter.client.ClientStarts;
 import dev.tasuki.starter.decision.Decisions;
+import dev.tasuki.starter.output.LogSearch;
+import dev.tasuki.starter.output.RunOutput;
 import dev.tasuki.starter.output.RunOutputs;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.run.listing.RunFilter;
 import dev.tasuki.starter.run.listing.RunIndex;
+import dev.tasuki.starter.run.listing.RunSearch;
+import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
@@ -26,20 +31,15 @@ import io.micronaut.http.annotation.Consumes;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.Post;
+import io.micronaut.http.annotation.Produces;
 import io.micronaut.http.annotation.QueryValue;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import dev.tasuki.runs.signed.Person;
-import dev.tasuki.runs.view.ResultTable;
-import dev.tasuki.runs.view.RunView;
-import dev.tasuki.starter.output.LogSearch;
-import dev.tasuki.starter.run.listing.ListedRun;
-import dev.tasuki.starter.run.listing.RunSearch;
-import java.nio.charset.StandardCharsets;
 
 /** Runs, over HTTP. */
 @Controller("/api/v1/runs")
@@ -85,7 +85,9 @@ final class RunRoutes {
       @QueryValue Optional<String> runbook,
       @QueryValue Optional<String> object,
       @QueryValue Optional<Integer> page) {
-    RunFilter filter = RunFilter.read(state, target, person, since, until, page, clock.instant()).ofRunbook(runbook);
+    RunFilter filter =
+        RunFilter.read(state, target, person, since, until, page, clock.instant())
+            .ofRunbook(runbook);
     Optional<String> wanted = object.map(String::strip).filter(it -> !it.isEmpty());
     if (wanted.isPresent()) {
       return about(ApiAuthentication.personOf(request), filter, wanted.get());

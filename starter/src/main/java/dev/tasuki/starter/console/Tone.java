@@ -1,6 +1,7 @@
 package dev.tasuki.starter.console;
 
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.protocol.api.DelayedStart;
 import dev.tasuki.protocol.api.ScheduleResult;
 import dev.tasuki.protocol.standing.StandingJudge;
 import dev.tasuki.record.Mode;
@@ -9,7 +10,6 @@ import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.loop.ItemState;
 import dev.tasuki.runs.view.run.RunStatus.Verdict;
 import java.util.Locale;
-import dev.tasuki.protocol.api.DelayedStart;
 
 /** The colour and the icon of a state. Pages always say the state in words as well. */
 public enum Tone {

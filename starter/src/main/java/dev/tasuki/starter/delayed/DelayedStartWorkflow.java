@@ -62,7 +62,8 @@ public interface DelayedStartWorkflow {
       }
       End end =
           cancelledBy.isPresent()
-              ? new End(DelayedStart.State.CANCELLED, Text.of("delayed.cancelled-by", cancelledBy.get()))
+              ? new End(
+                  DelayedStart.State.CANCELLED, Text.of("delayed.cancelled-by", cancelledBy.get()))
               : steps.startDelayed(order);
       Workflow.upsertMemo(Map.of(END, end));
       return end;

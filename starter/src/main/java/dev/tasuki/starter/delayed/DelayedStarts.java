@@ -90,7 +90,10 @@ public final class DelayedStarts {
    */
   public DelayedStart add(Person person, DelayedStartRequest request, Optional<String> requestId) {
     try {
-      return add(person.name(), request, "delayed " + requestId.orElseGet(() -> UUID.randomUUID().toString()));
+      return add(
+          person.name(),
+          request,
+          "delayed " + requestId.orElseGet(() -> UUID.randomUUID().toString()));
     } catch (RunbookException e) {
       audit.refused("start", person.name(), request.start().runbook(), e);
       throw e;
@@ -159,7 +162,9 @@ public final class DelayedStarts {
     return earlier;
   }
 
-  /** Those that the person may view: the waiting ones by their time, then last week's, latest first. */
+  /**
+   * Those that the person may view: the waiting ones by their time, then last week's, latest first.
+   */
   public List<DelayedStart> list(Person person) {
     List<DelayedStart> visible =
         temporal.list(clock.instant().minus(ENDED_ARE_LISTED)).stream()
@@ -206,7 +211,8 @@ public final class DelayedStarts {
               .orElseThrow(() -> unknown(id));
       if (!mayCancel(person, start)) {
         throw new RunbookException(
-            RunbookError.NOT_ALLOWED, Text.of("delayed.may-not-cancel", person.name(), start.requester()));
+            RunbookError.NOT_ALLOWED,
+            Text.of("delayed.may-not-cancel", person.name(), start.requester()));
       }
       DelayedStart.State end =
           waits(start) ? temporal.cancel(start.id(), person.name()).state() : start.state();
@@ -228,7 +234,8 @@ public final class DelayedStarts {
   /** The entry is about no run: an id that the journal has and Temporal lacks counts as lost. */
   private void record(String person, String command, DelayedStart start) {
     journal.keep(
-        JournalEntry.of("command", clock.instant(), person, command, Map.of("delayedStart", start.id()))
+        JournalEntry.of(
+                "command", clock.instant(), person, command, Map.of("delayedStart", start.id()))
             .about("", start.runbook(), start.target().name(), ""));
   }
 

@@ -111,7 +111,8 @@ public final class DueStarts implements DelayedStartWorkflow.Steps {
       // Repeated for a run that exists, it adds the call-backs that may be missing.
       var _ =
           starts.start(
-              new Person(order.requester(), configuration.people().groupsOf(order.requester(), now)),
+              new Person(
+                  order.requester(), configuration.people().groupsOf(order.requester(), now)),
               request,
               Optional.of(order.key()));
       return Optional.empty();

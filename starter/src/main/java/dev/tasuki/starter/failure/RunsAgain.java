@@ -129,13 +129,16 @@ public final class RunsAgain {
       // The same parameters would take all items, and not only those that had failed.
       throw new RunbookException(RunbookError.USAGE_WRONG, Text.of("again.of-items", run.id()));
     }
-    Optional<String> incident = occasion.filter(it -> it.severity().isPresent()).map(Occasion::incident);
+    Optional<String> incident =
+        occasion.filter(it -> it.severity().isPresent()).map(Occasion::incident);
     if (occasion.flatMap(Occasion::restrictedTo).isEmpty()) {
       return incident.filter(this::isOpen);
     }
     return Optional.of(
         incident.orElseThrow(
-            () -> new RunbookException(RunbookError.USAGE_WRONG, Text.of("again.of-drill", run.id()))));
+            () ->
+                new RunbookException(
+                    RunbookError.USAGE_WRONG, Text.of("again.of-drill", run.id()))));
   }
 
   private boolean isOpen(String incident) {

@@ -18,15 +18,15 @@ import io.temporal.api.history.v1.WorkflowExecutionTerminatedEventAttributes;
 import io.temporal.api.workflowservice.v1.GetWorkflowExecutionHistoryRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowExecutionDescription;
+import io.temporal.client.WorkflowExecutionMetadata;
 import io.temporal.common.interceptors.WorkerInterceptor;
 import io.temporal.payload.context.WorkflowSerializationContext;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.temporal.client.WorkflowExecutionMetadata;
-import java.util.function.Function;
 
 /** Shows a run that Temporal has closed, without a worker. */
 public final class ClosedRuns {
@@ -95,11 +95,12 @@ public final class ClosedRuns {
       if (result.getPayloadsCount() == 0) {
         return Optional.empty();
       }
-      return part.apply(client
-          .getOptions()
-          .getDataConverter()
-          .withContext(new WorkflowSerializationContext(client.getOptions().getNamespace(), id))
-          .fromPayloads(0, Optional.of(result), RunOutcome.class, RunOutcome.class));
+      return part.apply(
+          client
+              .getOptions()
+              .getDataConverter()
+              .withContext(new WorkflowSerializationContext(client.getOptions().getNamespace(), id))
+              .fromPayloads(0, Optional.of(result), RunOutcome.class, RunOutcome.class));
     } catch (RuntimeException e) {
       LOG.debug("the result of {} cannot be read, so its history is replayed", id, e);
       return Optional.empty();

@@ -24,14 +24,14 @@ import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
 
 /** The configured clusters and accounts as targets of runs. */
 public final class ConfiguredTargets {
@@ -160,12 +160,16 @@ public final class ConfiguredTargets {
               List<Target> members =
                   fitting.stream()
                       .filter(
-                          it -> ring.waves().stream().anyMatch(wave -> wave.targets().contains(it.name())))
+                          it ->
+                              ring.waves().stream()
+                                  .anyMatch(wave -> wave.targets().contains(it.name())))
                       .toList();
               if (!members.isEmpty()) {
                 places.put(name, members);
               } else if (!ring.organization().isEmpty()) {
-                places.put(name, List.of(new Target(name, "ring", "", "", Target.none().environment(), "")));
+                places.put(
+                    name,
+                    List.of(new Target(name, "ring", "", "", Target.none().environment(), "")));
               }
             });
     return places;

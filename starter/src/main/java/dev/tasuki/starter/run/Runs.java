@@ -8,6 +8,7 @@ import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunState;
@@ -27,7 +28,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.MDC;
-import dev.tasuki.runbook.definition.RunbookDefinition;
 
 /** Starts, finds, lists and shows runs. */
 public final class Runs {

@@ -1,11 +1,13 @@
 package dev.tasuki.starter.run;
 
+import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunView;
@@ -13,12 +15,10 @@ import dev.tasuki.runs.view.parts.UnavailableFix;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
 import dev.tasuki.values.message.Text;
-import java.util.List;
-import java.util.Optional;
-import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.runbook.definition.RunbookDefinition;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 

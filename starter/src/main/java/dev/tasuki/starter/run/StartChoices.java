@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Where and how one user may start one runbook. Forms offer only these; each start is still checked.
+ * Where and how one user may start one runbook. Forms offer only these; each start is still
+ * checked.
  *
  * @param targets names of clusters, accounts and rings; empty for a runbook that takes no target
  * @param modes each is allowed on at least one of them

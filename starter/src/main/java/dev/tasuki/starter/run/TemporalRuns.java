@@ -18,6 +18,7 @@ import dev.tasuki.workflows.lock.LockWorkflow;
 import dev.tasuki.workflows.review.ReviewWorkflow;
 import dev.tasuki.workflows.run.RunInput;
 import dev.tasuki.workflows.run.RunOperations;
+import dev.tasuki.workflows.run.RunOutcome;
 import io.grpc.Context;
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;
 import io.temporal.api.history.v1.HistoryEvent;
@@ -30,14 +31,13 @@ import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowUpdateStage;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import dev.tasuki.workflows.run.RunOutcome;
-import java.util.List;
 
 /** Starts, reads and updates a run in Temporal. Each call goes to its latest execution. */
 public final class TemporalRuns {
@@ -237,7 +237,11 @@ public final class TemporalRuns {
         .orElseGet(
             () ->
                 List.of(
-                    query(run.id(), RunOperations.OBJECTS, String[].class, Text.of("no-worker.run"))));
+                    query(
+                        run.id(),
+                        RunOperations.OBJECTS,
+                        String[].class,
+                        Text.of("no-worker.run"))));
   }
 
   /** Queries the state of a lock. A lock without a workflow is free. */

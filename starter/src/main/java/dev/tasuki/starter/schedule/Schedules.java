@@ -66,7 +66,10 @@ public final class Schedules {
 
   /** Those of them that start this runbook. */
   public List<ScheduleSummary> list(Person person, String runbook) {
-    return visibleTo(person).filter(one -> one.runbook().equals(runbook)).map(this::summary).toList();
+    return visibleTo(person)
+        .filter(one -> one.runbook().equals(runbook))
+        .map(this::summary)
+        .toList();
   }
 
   /** Those of them that belong in the inbox. A healthy one costs no query of its schedule. */

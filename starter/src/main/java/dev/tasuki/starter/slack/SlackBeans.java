@@ -7,9 +7,11 @@ import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.slack.app.SlackApp;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.decision.Decisions;
+import dev.tasuki.starter.delayed.DelayedStarts;
 import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.failure.OpenFailures;
 import dev.tasuki.starter.failure.Reruns;
+import dev.tasuki.starter.failure.RunsAgain;
 import dev.tasuki.starter.identity.Identities;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.library.Runbooks;
@@ -28,8 +30,6 @@ import io.temporal.client.WorkflowClient;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.Optional;
-import dev.tasuki.starter.delayed.DelayedStarts;
-import dev.tasuki.starter.failure.RunsAgain;
 
 /** Slack, if {@code tasuki.yml} has it. */
 @Factory
@@ -93,8 +93,8 @@ final class SlackBeans {
       DelayedStarts delayed,
       OpenFailures failures) {
     return new StarterRunService(
-        runs, decisions, switching, locks, viewers, runbooks, choices, shifts, fixes, reruns, again, delayed,
-        failures);
+        runs, decisions, switching, locks, viewers, runbooks, choices, shifts, fixes, reruns, again,
+        delayed, failures);
   }
 
   /** Empty where no Slack is configured. */

@@ -2144,3 +2144,30 @@ components:
         count: { type: integer, format: int64 }
         message: { type: string }
         messageText: { $ref: "#/components/schemas/Text" }
+    DelayedStart:
+      type: object
+      properties:
+        id: { type: string }
+        run: { type: string }
+        runbook: { type: string }
+        target: { $ref: "#/components/schemas/Target" }
+        mode: { type: string }
+        parameters: { type: object, additionalProperties: true }
+        reason: { type: string }
+        requester: { type: string }
+        at: { type: string, format: date-time }
+        state: { type: string, enum: [waiting, started, cancelled, not-started] }
+        message: { type: string }
+        messageText: { $ref: "#/components/schemas/Text" }
+    DelayedStartRequest:
+      type: object
+      properties:
+        start: { $ref: "#/components/schemas/StartRequest" }
+        at: { type: string, format: date-time }
+    RepeatedStart:
+      type: object
+      properties:
+        of: { type: string }
+        request: { $ref: "#/components/schemas/StartRequest" }
+        runbookChanged: { type: boolean }
+        leftOut: { type: array, items: { type: string } }

@@ -16,6 +16,8 @@ import dev.tasuki.protocol.api.ApiProblem;
 import dev.tasuki.protocol.api.CloseRequest;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.protocol.api.DelayedStart;
+import dev.tasuki.protocol.api.DelayedStartRequest;
 import dev.tasuki.protocol.api.DrillAbortRequest;
 import dev.tasuki.protocol.api.DrillRequest;
 import dev.tasuki.protocol.api.FreezeRequest;
@@ -27,6 +29,7 @@ import dev.tasuki.protocol.api.OpenFailure;
 import dev.tasuki.protocol.api.OpenIncidentRequest;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.ReadinessReport;
+import dev.tasuki.protocol.api.RepeatedStart;
 import dev.tasuki.protocol.api.ReviewRequest;
 import dev.tasuki.protocol.api.RevocationRequest;
 import dev.tasuki.protocol.api.RunPage;
@@ -69,9 +72,6 @@ import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.starter.alert.AlertAnswer;
 import dev.tasuki.values.message.Text;
 import java.util.Map;
-import dev.tasuki.protocol.api.DelayedStart;
-import dev.tasuki.protocol.api.DelayedStartRequest;
-import dev.tasuki.protocol.api.RepeatedStart;
 
 /**
  * The name of each type in {@code openapi.yml}. Generated clients use these names, so they stay

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -117,6 +118,20 @@ final class StartChecksTest {
     assertThat(Allowances.of(settings).whyNobodyMay(FIX, lab)).isEmpty();
     assertThat(Allowances.of(settings).whyNobodyMay("node-retire", lab).orElseThrow().english())
         .endsWith(": tasuki allow node-retire");
+  }
+
+  @Test
+  void aMemberIsOfferedOnlyTheModesThatTheyMayStartAndView() throws IOException {
+    TasukiConfiguration settings =
+        configuration(LAPTOP, rule(FIX) + ", { verbs: [view], who: ['@team'] }");
+    Function<Person, StartChoices> of =
+        person ->
+            new StartChecks(
+                    runbooks, new ConfiguredTargets(settings), Allowances.of(settings), person)
+                .choices(runbooks.get(FIX).definition());
+
+    assertThat(of.apply(AIKO)).isEqualTo(new StartChoices(List.of("lab"), List.of(Mode.values())));
+    assertThat(of.apply(new Person("ben", List.of("@guests"))).any()).isFalse();
   }
 
   private static FixOffer offer(RunView run) {

@@ -79,7 +79,15 @@ public record RunOutcome(
     return packed.length() > LONGEST_VIEW
         ? this
         : new RunOutcome(
-            outcome, message, outputs, left, messageText, altered, caveat, Optional.of(packed), packedObjects);
+            outcome,
+            message,
+            outputs,
+            left,
+            messageText,
+            altered,
+            caveat,
+            Optional.of(packed),
+            packedObjects);
   }
 
   RunOutcome withObjects(List<String> names) {

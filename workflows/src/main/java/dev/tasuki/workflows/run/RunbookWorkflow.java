@@ -204,10 +204,10 @@ public final class RunbookWorkflow implements DynamicWorkflow {
         Workflow.newDetachedCancellationScope(() -> run(fine)).run();
       }
     }
-    RunOutcome end = outcome.orElseThrow();
+    // Also in a replay, which would otherwise store a large result a second time.
+    RunOutcome end = outcome.orElseThrow().withObjects(interpreter().objects());
     if (!WorkflowUnsafe.isReplaying()) {
       watcher.ended(end.outcome(), interpreter()::view);
-      end = end.withObjects(interpreter().objects());
       if (interpreter().memory().isCarriedPacked()) {
         end = end.withLastView(started.noted(interpreter().announced()));
       }

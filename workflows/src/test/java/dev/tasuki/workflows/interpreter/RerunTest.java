@@ -77,6 +77,16 @@ final class RerunTest {
   }
 
   @Test
+  void aRunIsFoundByTheItemsThatItHasBegun() {
+    PinnedRunbook runbook =
+        gated(loop("host", "['h1', 'h2', 'h3']", "", script("drain", "${host}")));
+
+    assertThat(reporting(runbook, DONE, FAILED).objects())
+        .contains("h1", "h2")
+        .doesNotContain("h3");
+  }
+
+  @Test
   void eachFailedItemGetsItsOwnUnfinishedInnerItems() {
     Step services = loop("service", "['a', 'b']", "100%", script("restart", "${host}/${service}"));
     PinnedRunbook runbook =

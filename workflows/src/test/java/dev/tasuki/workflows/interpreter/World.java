@@ -439,6 +439,10 @@ final class World extends Seen<World> {
     return machine.now().view();
   }
 
+  List<String> objects() {
+    return machine.now().objects();
+  }
+
   Optional<RunView> folded(ItemSelection selection) {
     return machine.now().folded(selection);
   }

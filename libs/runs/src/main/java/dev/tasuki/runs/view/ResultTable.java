@@ -104,6 +104,9 @@ public record ResultTable(String name, List<String> columns, List<List<Object>> 
     }
     // The file may be printed on a terminal.
     String text = text(cell).lines().map(OutputLine::printable).collect(Collectors.joining("\n"));
-    return "\"" + (FORMULA.matcher(text).lookingAt() ? "'" : "") + text.replace("\"", "\"\"") + "\"";
+    return "\""
+        + (FORMULA.matcher(text).lookingAt() ? "'" : "")
+        + text.replace("\"", "\"\"")
+        + "\"";
   }
 }

@@ -1,13 +1,13 @@
 package dev.tasuki.starter.console.form;
 
-import java.util.Collection;
-import java.util.List;
-import java.util.function.UnaryOperator;
 import dev.tasuki.starter.console.PageWords;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * One field of a form.

@@ -4,13 +4,13 @@ import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.text.ParameterText;
+import dev.tasuki.values.type.MomentText;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import dev.tasuki.values.type.MomentText;
-import java.time.Instant;
 import java.util.stream.Stream;
 
 /** The parameters of a runbook, or the fields of its forms, as inputs, and back. */
@@ -43,7 +43,8 @@ public final class ParameterInputs {
           .filter(ticked -> !ticked.isEmpty() || parameter.defaultValue().isPresent())
           .map(ticked -> ticked);
     }
-    if (parameter.type() == ParameterType.TIMESTAMP && form.find(name + FormValues.ZONE).isPresent()) {
+    if (parameter.type() == ParameterType.TIMESTAMP
+        && form.find(name + FormValues.ZONE).isPresent()) {
       return form.picked(name).map(Instant::toString);
     }
     return form.find(name).map(text -> ParameterText.read(parameter, List.of(text)));

@@ -3,6 +3,7 @@ package dev.tasuki.starter.console.history;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.report.IncidentMetrics;
 import dev.tasuki.journal.chain.JournalRow;
+import dev.tasuki.protocol.api.DelayedStart;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.starter.console.Reading;
 import dev.tasuki.starter.console.Tone;
@@ -12,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.tasuki.protocol.api.DelayedStart;
 
 /**
  * The history of a period.

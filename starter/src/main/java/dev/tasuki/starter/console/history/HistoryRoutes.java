@@ -4,17 +4,15 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
-import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.protocol.api.DelayedStart;
 import dev.tasuki.protocol.command.UserCommand;
-import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.record.Target;
-import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.console.Reading;
+import dev.tasuki.starter.console.ResultLines;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.form.FormValues;
@@ -22,13 +20,14 @@ import dev.tasuki.starter.console.form.Input;
 import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.console.history.HistoryPage.Listed;
 import dev.tasuki.starter.console.history.HistoryPage.RunList;
-import dev.tasuki.starter.failure.ListedViews;
+import dev.tasuki.starter.delayed.DelayedStarts;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.run.ConfiguredTargets;
+import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.run.listing.RunFilter;
-import dev.tasuki.starter.run.listing.RunIndex;
-import dev.tasuki.values.message.ShortText;
+import dev.tasuki.starter.run.listing.RunSearch;
+import dev.tasuki.starter.text.Bounded;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
@@ -45,20 +44,11 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.tasuki.protocol.api.DelayedStart;
-import dev.tasuki.starter.console.ResultLines;
-import dev.tasuki.starter.delayed.DelayedStarts;
-import dev.tasuki.starter.run.listing.ListedRun;
-import dev.tasuki.starter.run.listing.RunSearch;
-import dev.tasuki.starter.text.Bounded;
 
 /** The history, and the downloads of evidence. */
 @Controller(ConsoleLinks.ROOT)
@@ -143,13 +133,14 @@ final class HistoryRoutes {
     }
     RunFilter filter =
         RunFilter.read(
-            query.find("state"),
-            query.find("target"),
-            query.find("member"),
-            Optional.of(from.toString()),
-            Optional.of(until.toString()),
-            Optional.empty(),
-            words.now()).ofRunbook(query.find("runbook"));
+                query.find("state"),
+                query.find("target"),
+                query.find("member"),
+                Optional.of(from.toString()),
+                Optional.of(until.toString()),
+                Optional.empty(),
+                words.now())
+            .ofRunbook(query.find("runbook"));
     Predicate<String> ofIncident =
         run ->
             incident
@@ -216,7 +207,10 @@ final class HistoryRoutes {
             .toList();
     RunSearch.Found found =
         search.find(
-            visit.person(), filter, words, (run, word) -> text(listed(run, language)).contains(word));
+            visit.person(),
+            filter,
+            words,
+            (run, word) -> text(listed(run, language)).contains(word));
     List<Listed> all =
         found.runs().stream()
             .filter(run -> ofIncident.test(run.id()))
@@ -235,7 +229,10 @@ final class HistoryRoutes {
 
   private Listed listed(ListedRun run, Locale language) {
     return new Listed(
-        run.summary(), titles.of(run.run().getWorkflowType(), language), run.subject(), run.incident());
+        run.summary(),
+        titles.of(run.run().getWorkflowType(), language),
+        run.subject(),
+        run.incident());
   }
 
   /** What a search finds without reading the run. */

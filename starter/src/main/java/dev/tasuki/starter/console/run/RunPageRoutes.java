@@ -1,17 +1,18 @@
 package dev.tasuki.starter.console.run;
 
-import dev.tasuki.starter.output.RunOutput;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.runs.finding.SeriesChart;
+import dev.tasuki.runs.output.ScriptLog;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.FixOffer;
+import dev.tasuki.runs.view.ResultTable;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.loop.ItemSelection;
@@ -28,7 +29,10 @@ import dev.tasuki.starter.console.inbox.FixClicks;
 import dev.tasuki.starter.console.inbox.WaitingRuns;
 import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.failure.Reruns;
+import dev.tasuki.starter.failure.RunsAgain;
 import dev.tasuki.starter.library.RunbookTitles;
+import dev.tasuki.starter.output.LogSearch;
+import dev.tasuki.starter.output.RunOutput;
 import dev.tasuki.starter.output.RunOutputs;
 import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.run.RunPresence;
@@ -46,15 +50,11 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.Post;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import dev.tasuki.runs.output.ScriptLog;
-import dev.tasuki.runs.view.ResultTable;
-import dev.tasuki.starter.failure.RunsAgain;
-import dev.tasuki.starter.output.LogSearch;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 
 /** The page of a run. */

@@ -56,10 +56,13 @@ public record RunbookActivity(
       Map<String, Long> states =
           ended.stream()
               .collect(
-                  Collectors.groupingBy(RunSummary::shownState, TreeMap::new, Collectors.counting()));
+                  Collectors.groupingBy(
+                      RunSummary::shownState, TreeMap::new, Collectors.counting()));
       return new Figures(
           ended.getFirst().mode(),
-          states.entrySet().stream().sorted(Map.Entry.comparingByValue(Comparator.reverseOrder())).toList(),
+          states.entrySet().stream()
+              .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+              .toList(),
           times.get((times.size() - 1) / 2).plus(times.get(times.size() / 2)).dividedBy(2),
           times.getLast());
     }

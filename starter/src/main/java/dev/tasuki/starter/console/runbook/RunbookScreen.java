@@ -1,12 +1,12 @@
 package dev.tasuki.starter.console.runbook;
 
 import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.RepeatedStart;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.starter.console.form.ActionForm;
-import java.util.List;
-import dev.tasuki.protocol.api.RepeatedStart;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,7 +16,12 @@ import java.util.Optional;
  * @param repeated the earlier run whose inputs the form has
  */
 public record RunbookScreen(
-    RunbookDefinition runbook, String risk, List<FlowNode> flow, Optional<ActionForm> start, Optional<RepeatedStart> repeated, RunbookActivity activity) {
+    RunbookDefinition runbook,
+    String risk,
+    List<FlowNode> flow,
+    Optional<ActionForm> start,
+    Optional<RepeatedStart> repeated,
+    RunbookActivity activity) {
   /** A runbook in a list. */
   public record Found(RunbookDefinition runbook, String risk) {}
 
@@ -36,5 +41,10 @@ public record RunbookScreen(
    * @param edit leads back to the form
    */
   public record Plan(
-      String title, PlanAnswer plan, StartRequest request, Optional<Instant> at, ActionForm start, ActionForm edit) {}
+      String title,
+      PlanAnswer plan,
+      StartRequest request,
+      Optional<Instant> at,
+      ActionForm start,
+      ActionForm edit) {}
 }

@@ -12,6 +12,7 @@ import dev.tasuki.starter.console.runbook.RunbookScreen.Found;
 import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
+import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.starter.text.ParameterText;
 import io.micronaut.http.HttpRequest;
@@ -23,7 +24,6 @@ import io.micronaut.scheduling.annotation.ExecuteOn;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import dev.tasuki.starter.run.Runs;
 
 /** The list of runbooks, and the search that Slack and the command line have. */
 @Controller(ConsoleLinks.ROOT + "/runbooks")
@@ -57,7 +57,8 @@ final class RunbookSearchRoutes {
             .filter(word -> !word.isEmpty())
             .toList();
     if (words.isEmpty()) {
-      return startable(visit,
+      return startable(
+          visit,
           "",
           runbooks.all().stream()
               .map(one -> found(visit, one))
@@ -69,7 +70,8 @@ final class RunbookSearchRoutes {
         new RunbookSearch(runbooks.all().stream().flatMap(one -> one.source().stream()).toList())
             .search(words);
     boolean nearest = found.fitting().isEmpty();
-    return startable(visit,
+    return startable(
+        visit,
         typed,
         (nearest ? found.nearest() : found.fitting())
             .stream()

@@ -1,11 +1,12 @@
 package dev.tasuki.starter.console.runbook;
 
 import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.DelayedStartRequest;
 import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.RepeatedStart;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.command.UserCommand;
@@ -28,11 +29,14 @@ import dev.tasuki.starter.console.form.FormValues;
 import dev.tasuki.starter.console.form.Input;
 import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.console.form.ParameterInputs;
+import dev.tasuki.starter.delayed.DelayedStarts;
+import dev.tasuki.starter.failure.RunsAgain;
 import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
 import dev.tasuki.starter.plan.Plans;
 import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.run.StartChoices;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.text.ParameterText;
 import dev.tasuki.values.message.Text;
@@ -46,18 +50,12 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.Post;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
-import dev.tasuki.protocol.api.DelayedStartRequest;
-import dev.tasuki.protocol.api.RepeatedStart;
-import dev.tasuki.starter.delayed.DelayedStarts;
-import dev.tasuki.starter.failure.RunsAgain;
-import dev.tasuki.starter.run.StartChoices;
-import java.time.Instant;
 
 /** From a runbook's form to its plan, and from the confirmed plan to the run. */
 @Controller(ConsoleLinks.ROOT + "/runbooks/{id}")
@@ -80,12 +78,12 @@ final class StartRoutes {
       RunbookTitles titles,
       Runs runs,
       TemporalRuns temporal,
- RunsAgain again,
- DelayedStarts delayed,
- RunbookActivities activities) {
- this.again = again;
- this.delayed = delayed;
- this.activities = activities;
+      RunsAgain again,
+      DelayedStarts delayed,
+      RunbookActivities activities) {
+    this.again = again;
+    this.delayed = delayed;
+    this.activities = activities;
     this.visits = visits;
     this.runbooks = runbooks;
     this.titles = titles;
@@ -130,7 +128,8 @@ final class StartRoutes {
                 : form(visit, id, typed(visit, id), Optional.empty()));
   }
 
-  private PageReply form(Visit visit, String id, StartRequest given, Optional<RepeatedStart> repeated) {
+  private PageReply form(
+      Visit visit, String id, StartRequest given, Optional<RepeatedStart> repeated) {
     PageWords words = visit.words();
     StartableRunbook startable = runbooks.get(id);
     RunbookDefinition runbook = titles.definition(startable, words.language());

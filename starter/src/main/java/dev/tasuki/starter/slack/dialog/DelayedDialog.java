@@ -27,7 +27,8 @@ record DelayedDialog(RunService service) {
     }
     List<DelayedStart> all = service.delayedStarts(visit.person());
     return SlackReply.Said.of(
-        List.of(all.isEmpty() ? visit.text("delayed.none") : "*" + visit.text("delayed.title") + "*"),
+        List.of(
+            all.isEmpty() ? visit.text("delayed.none") : "*" + visit.text("delayed.title") + "*"),
         Lines.firstBlocks(
             all.stream().map(start -> row(visit, start)).toList(), MOST_ROWS, visit.language()));
   }

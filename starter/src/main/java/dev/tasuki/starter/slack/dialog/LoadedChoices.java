@@ -4,6 +4,7 @@ import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.protocol.activity.ChoicesRequest;
 import dev.tasuki.protocol.api.StartRequest;
+import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.InputElement.Option;
@@ -15,7 +16,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import dev.tasuki.runbook.check.CheckedRunbook;
 
 /** The options of menus that load while a person types. */
 record LoadedChoices(RunService service, TasukiConfiguration configuration) {
@@ -54,7 +54,8 @@ record LoadedChoices(RunService service, TasukiConfiguration configuration) {
                           visit.person(), start.runbook(), cluster, source, typed(request)))
               .orElse(List.of()));
     }
-    Collection<String> names = source.equals(StartForm.TARGET) ? targets(visit) : configured(source);
+    Collection<String> names =
+        source.equals(StartForm.TARGET) ? targets(visit) : configured(source);
     return new SlackReply.Options(
         names.stream()
             .filter(name -> name.contains(typed(request)) && Option.fits(name))

@@ -3,7 +3,10 @@ package dev.tasuki.starter.slack.dialog;
 import dev.tasuki.protocol.api.AnswerRequest;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.protocol.api.DelayedStart;
+import dev.tasuki.protocol.api.DelayedStartRequest;
 import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.RepeatedStart;
 import dev.tasuki.protocol.api.ReviewRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.RunSummary;
@@ -14,22 +17,19 @@ import dev.tasuki.protocol.oncall.OnCallView;
 import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.ReviewView;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.failure.OpenFailures;
 import dev.tasuki.starter.lock.RunLocks;
+import dev.tasuki.starter.run.StartChoices;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import dev.tasuki.protocol.api.DelayedStart;
-import dev.tasuki.protocol.api.DelayedStartRequest;
-import dev.tasuki.protocol.api.RepeatedStart;
-import dev.tasuki.runbook.definition.RunbookDefinition;
-import dev.tasuki.runs.view.RunView;
-import dev.tasuki.starter.run.StartChoices;
 
 /**
  * What users in Slack can do to runs, by the same rules as everywhere. Each method throws a {@link

@@ -90,9 +90,7 @@ record SearchDialog(RunService service) {
           visit,
           "",
           "dialog.search.found",
-          startable(visit).stream()
-              .map(runbook -> row(visit, runbook, "", Map.of(), ""))
-              .toList());
+          startable(visit).stream().map(runbook -> row(visit, runbook, "", Map.of(), "")).toList());
     }
     RunbookSearch.Found found = new RunbookSearch(startable(visit)).search(words);
     List<Ranked> shown = found.fitting().isEmpty() ? found.nearest() : found.fitting();

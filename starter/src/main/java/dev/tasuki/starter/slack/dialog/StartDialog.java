@@ -2,7 +2,9 @@ package dev.tasuki.starter.slack.dialog;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.DelayedStartRequest;
 import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.RepeatedStart;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.plan.PlanCard;
@@ -26,6 +28,8 @@ import dev.tasuki.starter.plan.Plans;
 import dev.tasuki.starter.text.ParameterText;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.MomentText;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,10 +39,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import dev.tasuki.protocol.api.DelayedStartRequest;
-import dev.tasuki.protocol.api.RepeatedStart;
-import dev.tasuki.values.type.MomentText;
-import java.time.Instant;
 import java.util.stream.Stream;
 
 /** From a form or a typed line to the plan, and from its confirmation to the run. */
@@ -64,8 +64,8 @@ record StartDialog(
   /** A line that lacks something opens the form. Nothing is changed without a confirmed plan. */
   SlackReply typed(PersonRequest visit, TypedCommand typed) {
     RunbookDefinition runbook = form.runbook(visit, typed.subject().orElseThrow());
-    StartRequest request = here(visit, request(runbook, typed));
-    Optional<Instant> at = timeOption(runbook, typed).map(name -> time(typed.option(name).orElseThrow()));
+    Shown asked = read(visit, runbook, typed);
+    StartRequest request = asked.request();
     boolean plans = typed.verb().equals("plan");
     boolean lacks =
         runbook.parameters().stream()
@@ -74,9 +74,8 @@ record StartDialog(
                     one.required()
                         && Collections.disjoint(one.names(), request.parameters().keySet()));
     if (lacks || form.lacksTarget(runbook, request) || (typed.named().isEmpty() && !plans)) {
-      return form.open(visit, request, at, List.of());
+      return form.open(visit, request, asked.at(), List.of());
     }
-    Shown asked = new Shown(request, visit.request().clickId(), at);
     if (plans) {
       return plan(visit, asked);
     }
@@ -225,7 +224,11 @@ record StartDialog(
     return Stream.concat(
             PlanWords.of(plan, title, asked.request(), visit.language()).stream(),
             asked.at().stream()
-                .map(at -> visit.text("dialog.delayed.plan", SlackText.date(at)) + " " + visit.text("delayed.about")))
+                .map(
+                    at ->
+                        visit.text("dialog.delayed.plan", SlackText.date(at))
+                            + " "
+                            + visit.text("delayed.about")))
         .toList();
   }
 
@@ -281,26 +284,19 @@ record StartDialog(
             .confirmed(
                 Optional.of(plan.target()).filter(Target::isPlace).map(Target::name),
                 plan.definitionDigest()),
-        asked.cause(), asked.at());
+        asked.cause(),
+        asked.at());
   }
 
   private static boolean executes(StartRequest request) {
     return request.mode().equals(Optional.of(Mode.EXECUTE.word()));
   }
 
-  /** The option that names the time of the start; {@code at} may be a parameter's name. */
-  private static Optional<String> timeOption(RunbookDefinition runbook, TypedCommand typed) {
-    return Stream.of("run.at", "at")
-        .filter(name -> typed.option(name).isPresent())
-        .filter(name -> runbook.parameters().stream().noneMatch(it -> it.names().contains(name)))
-        .findFirst();
-  }
-
   private static Instant time(String typed) {
     return MomentText.parse(typed).orElseThrow(() -> Declined.usage("dialog.delayed.time", typed));
   }
 
-  private static StartRequest request(RunbookDefinition runbook, TypedCommand typed) {
+  private Shown read(PersonRequest visit, RunbookDefinition runbook, TypedCommand typed) {
     if (typed.words().size() > 1) {
       throw Declined.usage("dialog.typed.parameter", typed.words().get(1));
     }
@@ -321,19 +317,21 @@ record StartDialog(
     if (drill.isPresent() && !drill.get().matches("(?i)true|false")) {
       throw Declined.usage("dialog.typed.drill", drill.get());
     }
-    timeOption(runbook, typed).ifPresent(rest::remove);
+    Optional<Instant> at = take.apply("run.at").or(() -> take.apply("at")).map(StartDialog::time);
     if (!rest.isEmpty()) {
       throw new Declined(
           RunbookError.PARAMETER_INVALID, "dialog.start.parameter", runbook.id(), rest.firstKey());
     }
-    return new StartRequest(
-        runbook.id(),
-        target,
-        parameters,
-        mode,
-        reason,
-        Optional.empty(),
-        incident,
-        drill.map(Boolean::valueOf));
+    StartRequest request =
+        new StartRequest(
+            runbook.id(),
+            target,
+            parameters,
+            mode,
+            reason,
+            Optional.empty(),
+            incident,
+            drill.map(Boolean::valueOf));
+    return new Shown(here(visit, request), visit.request().clickId(), at);
   }
 }

@@ -4,7 +4,6 @@ import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.StartRequest;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
@@ -13,21 +12,19 @@ import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.blockkit.StartOffer;
+import dev.tasuki.starter.run.StartChoices;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
+import dev.tasuki.values.type.MomentText;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import dev.tasuki.starter.run.StartChoices;
-import dev.tasuki.values.type.MomentText;
-import java.time.Instant;
 
 /** The form that starts a runbook: target, parameters, mode and reason. */
 record StartForm(RunService service, LoadedChoices choices) {

@@ -9,6 +9,7 @@ import static dev.tasuki.sandbox.DemoPerson.JIRO;
 import static dev.tasuki.sandbox.DemoPerson.TARO;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.Cli;
 import dev.tasuki.e2e.Recovery;
 import dev.tasuki.e2e.browser.Chromium;
 import dev.tasuki.e2e.browser.Device;
@@ -22,13 +23,17 @@ import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.testing.SampleAlert;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -338,6 +343,97 @@ final class ConsoleIT {
     for (String address : List.of(incident, report, "/console/incidents?all=1")) {
       assertThat(inBothLanguages(taro, address)).doesNotContain("<img src=x", "<script>alert");
     }
+  }
+
+  @Test
+  void aRunShowsItsTableIsFoundByItsHostsAndIsRunAgainWithItsInputs() {
+    Visitor taro = console.as(TARO);
+    Cli cli = new Cli(console.sandbox(), TARO);
+    String run =
+        execute(
+            taro,
+            "disks",
+            "value.hosts#1",
+            "web-10",
+            "value.since",
+            "2027-01-08T18:00",
+            "value.since#zone",
+            "Asia/Tokyo");
+
+    assertThat(await(taro, runPath(run), "<td>web-10</td>").text())
+        .contains("Output disks (2 rows)");
+    assertThat(taro.get(runPath(run) + "/tables/disks").html())
+        .contains("\"web-10\",\"'=1+1\"\r\n")
+        .isEqualTo(cli.say("show", run, "--csv", "disks"));
+    assertThat(cli.say("show", run)).containsPattern("db-7.example.com +=1\\+1");
+
+    await(taro, "/console/history?runbook=disks&state=done&q=db-7", runPath(run));
+    assertThat(cli.say("runs", "--runbook", "disks", "--object", "db-7")).contains(run);
+    assertThat(cli.say("runs", "--object", "web-1")).doesNotContain(run);
+    assertThat(cli.say("runs", "--runbook", "yearly")).doesNotContain(run);
+    assertThat(taro.get("/console/runbooks/disks").html()).contains(runPath(run));
+    assertThat(taro.get("/console/runbooks/yearly").text()).contains("0 3 1 7 * (UTC)");
+
+    assertThat(taro.get(runPath(run)).html()).contains("/console/runbooks/disks?again=");
+    assertThat(taro.get("/console/runbooks/disks?again=" + run).html())
+        .contains("value=\"web-10\" checked", "2027-01-08T09:00")
+        .doesNotContain("value=\"web-1\" checked", "<textarea");
+    String again = started(cli.say("rerun", run, "--yes"));
+    assertThat(again).isNotEqualTo(run);
+    assertThat(Recovery.watching(console.sandbox()).awaitEnd(again).start().parameters())
+        .isEqualTo(Map.of("hosts", List.of("web-10"), "since", "2027-01-08T09:00:00Z"));
+
+    Visitor jiro = console.as(JIRO);
+    assertThat(jiro.get("/console/runbooks").html()).doesNotContain("/console/runbooks/disks");
+    assertThat(jiro.get("/console/runbooks/disks").html()).doesNotContain("value=\"plan\"");
+    assertThat(jiro.get(runPath(run)).html()).doesNotContain("?again=");
+    assertThat(new Cli(console.sandbox(), JIRO).say("rerun", run, "--yes")).contains("TSK311");
+  }
+
+  @Test
+  void aDelayedStartIsCancelledOrStartsUnlessItsRunbookHasChanged() throws IOException {
+    Visitor taro = console.as(TARO);
+    Cli cli = new Cli(console.sandbox(), TARO);
+    String tomorrow = LocalDate.now(ZoneOffset.UTC).plusDays(2) + "T03:00";
+    execute(taro, "yearly", "at", tomorrow);
+    Form cancel = await(taro, "/console/delayed", "delayed cancel").form("delayed cancel");
+    String id = cancel.fields().getOrDefault("id", "");
+    assertThat(taro.get("/console/history").text()).contains("waiting for its time");
+    assertThat(new Cli(console.sandbox(), JIRO).say("delayed", "cancel", id))
+        .contains("may not cancel");
+    assertThat(taro.submit(cancel).text()).contains("will not start");
+    await(taro, "/console/delayed", "Cancelled by taro.");
+    assertThat(cli.say("show", "yearly:prod-a:" + id)).contains("TSK304");
+
+    String run = started(cli.say("start", "yearly", "--target", "prod-a", "--at", "3s"));
+    await(taro, "/console/delayed", runPath(run));
+    assertThat(Recovery.watching(console.sandbox()).awaitEnd(run).start().requester().name())
+        .isEqualTo(TARO);
+    assertThat(cli.say("delayed", "cancel", run)).contains("too late");
+
+    String outdated = started(cli.say("start", "yearly", "--target", "prod-a", "--at", "20s"));
+    Path file = folder.resolve("runbooks/yearly.yaml");
+    Files.writeString(file, Files.readString(file).replace("Nothing needs", "Something needs"));
+    var _ = cli.say("reload");
+    await(taro, "/console/delayed", "The runbook has changed since this start was requested.");
+    assertThat(cli.say("show", outdated)).contains("TSK304");
+    assertThat(cli.say("rerun", run, "--yes")).contains("has changed since that run", "--changed");
+    assertThat(
+            console
+                .sandbox()
+                .api()
+                .post("/api/v1/runs/" + run + "/rerun", console.sandbox().person(TARO), "")
+                .body())
+        .contains("TSK305");
+  }
+
+  private static String started(String said) {
+    return Pattern.compile("[a-z]+:prod-a:[a-z2-7]{10}")
+        .matcher(said.substring(Math.max(0, said.lastIndexOf("\nStarted "))))
+        .results()
+        .map(MatchResult::group)
+        .findFirst()
+        .orElseThrow(() -> new AssertionError(said));
   }
 
   @Test

@@ -57,7 +57,8 @@ final class ConsolePicturesIT {
       pages.put("inbox", "/console");
       arrange(console);
       for (String name :
-          List.of("incidents", "alerts", "runbooks", "history", "status", "no-such-page")) {
+          List.of(
+              "incidents", "alerts", "runbooks", "history", "delayed", "status", "no-such-page")) {
         pages.put(name, "/console/" + name);
       }
       pages.put("runbook", "/console/runbooks/node-replace?target=prod-a");

@@ -61,6 +61,8 @@ record ConsoleSandbox(Sandbox sandbox) implements AutoCloseable {
         runbooks.resolve("proposing.yaml"), ResourceText.of(Recovery.class, "proposing.yaml"));
     Files.writeString(
         runbooks.resolve("yearly.yaml"), ResourceText.of(Recovery.class, "yearly.yaml"));
+    Files.writeString(
+        runbooks.resolve("disks.yaml"), ResourceText.of(Recovery.class, "disks.yaml"));
     Sandbox sandbox =
         TestingTasuki.prepare(
             new SandboxOptions(

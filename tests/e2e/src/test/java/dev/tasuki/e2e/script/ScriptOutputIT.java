@@ -138,6 +138,11 @@ final class ScriptOutputIT {
     places.putAll(SecretSearch.places(sandbox));
     places.put("watch", Await.result(watched));
     places.put("console", reader.get(page + "/output").text());
+    places.put("download", reader.get(page + "/log").html());
+    places.put(
+        "search", new Cli(sandbox, DemoPerson.HANAKO).say("logs", run, "--search", "FINISHED"));
+    assertThat(places.get("download")).contains("\n<b>設定中</b> *** ***\n", "\n100000\n");
+    assertThat(places.get("search")).contains("finished with ***").doesNotContain("設定中");
     places.put("sshd", host.log());
     String encoded = Base64.getEncoder().encodeToString(made.getBytes(UTF_8)).substring(0, 40);
     SecretSearch.assertNowhere(Map.of("admin", ADMIN, "made", made, "encoded", encoded), places);

@@ -25,6 +25,7 @@ import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.activity.TargetRequest;
+import dev.tasuki.protocol.api.DelayedStart;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateRequest;
 import dev.tasuki.protocol.approval.ReviewAsked;
@@ -58,6 +59,7 @@ import dev.tasuki.runs.signed.SignedAs;
 import dev.tasuki.runs.standing.StandingNotice;
 import dev.tasuki.slack.blockkit.StartOffer;
 import dev.tasuki.slack.run.StepReference;
+import dev.tasuki.starter.delayed.DelayedStartWorkflow;
 import dev.tasuki.workflows.lock.LockMemo;
 import dev.tasuki.workflows.run.RunInput;
 import dev.tasuki.workflows.run.RunOperations;
@@ -79,8 +81,6 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import dev.tasuki.protocol.api.DelayedStart;
-import dev.tasuki.starter.delayed.DelayedStartWorkflow;
 
 /** Where stored values begin, by names that do not depend on those of classes. */
 final class StoredRoots {
