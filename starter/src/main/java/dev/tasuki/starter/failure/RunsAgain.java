@@ -93,7 +93,7 @@ public final class RunsAgain {
             .filter(it -> !declares(runbook, it.getKey()) || isSecretOfRun(it.getValue()))
             .map(Map.Entry::getKey)
             .toList();
-    leftOut.forEach(values::remove);
+    values.keySet().removeIf(leftOut::contains);
     boolean scheduled = first.start().requester().equals(StartRules.scheduler(first.runbook()));
     StartRequest request =
         new StartRequest(
