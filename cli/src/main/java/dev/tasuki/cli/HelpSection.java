@@ -44,15 +44,18 @@ import dev.tasuki.cli.run.AbortCommand;
 import dev.tasuki.cli.run.AnswerCommand;
 import dev.tasuki.cli.run.ApproveCommand;
 import dev.tasuki.cli.run.CloseCommand;
+import dev.tasuki.cli.run.DelayedCommand;
 import dev.tasuki.cli.run.DenyCommand;
 import dev.tasuki.cli.run.DiagnoseCommand;
 import dev.tasuki.cli.run.DoneCommand;
 import dev.tasuki.cli.run.FailuresCommand;
 import dev.tasuki.cli.run.FixCommand;
 import dev.tasuki.cli.run.LocksCommand;
+import dev.tasuki.cli.run.LogsCommand;
 import dev.tasuki.cli.run.McpCommand;
 import dev.tasuki.cli.run.PassCommand;
 import dev.tasuki.cli.run.PlanCommand;
+import dev.tasuki.cli.run.RerunCommand;
 import dev.tasuki.cli.run.RerunFailedCommand;
 import dev.tasuki.cli.run.RetryCommand;
 import dev.tasuki.cli.run.RetryFailedCommand;
@@ -84,8 +87,11 @@ public enum HelpSection {
       DescribeCommand.class,
       PlanCommand.class,
       StartCommand.class,
+      RerunCommand.class,
+      DelayedCommand.class,
       RunsCommand.class,
       ShowCommand.class,
+      LogsCommand.class,
       ApproveCommand.class,
       DenyCommand.class,
       AnswerCommand.class,

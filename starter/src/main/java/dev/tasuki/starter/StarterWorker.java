@@ -4,6 +4,9 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.client.CallbackWorkflow;
 import dev.tasuki.starter.client.Callbacks;
+import dev.tasuki.starter.delayed.DelayedStartWorkflow;
+import dev.tasuki.starter.delayed.DueStarts;
+import dev.tasuki.starter.delayed.TemporalDelays;
 import dev.tasuki.starter.drill.DrillControl;
 import dev.tasuki.starter.drill.DrillsOfTarget;
 import dev.tasuki.starter.incident.DiagnosesWorkflow;
@@ -41,7 +44,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What the starter does unasked: it keeps the schedules, and works on them, on call-backs, on
- * drills and on the diagnoses of incidents once there are any.
+ * delayed starts, on drills and on the diagnoses of incidents once there are any.
  */
 @Context
 final class StarterWorker {
@@ -56,6 +59,7 @@ final class StarterWorker {
   private final ScheduleKeeper keeper;
   private final ScheduleWatch watch;
   private final TemporalIncidents incidents;
+  private final TemporalDelays delays;
   private final Supplier<WorkerFactory> factory;
   private volatile Optional<WorkerFactory> workers = Optional.empty();
 
@@ -71,7 +75,10 @@ final class StarterWorker {
       Provider<Callbacks> callbacks,
       Provider<DrillControl> drills,
       TemporalIncidents incidents,
-      Provider<IncidentDiagnoses> diagnoses) {
+      Provider<IncidentDiagnoses> diagnoses,
+      TemporalDelays delays,
+      Provider<DueStarts> delayed) {
+    this.delays = delays;
     this.incidents = incidents;
     this.hasWork =
         () ->
@@ -90,7 +97,8 @@ final class StarterWorker {
                 checks.get(),
                 callbacks.get(),
                 drills.get(),
-                diagnoses.get());
+                diagnoses.get(),
+                delayed.get());
   }
 
   private static WorkerFactory factory(
@@ -116,6 +124,7 @@ final class StarterWorker {
         NightlyReadiness.class,
         CallbackWorkflow.Following.class,
         DrillsOfTarget.class,
+        DelayedStartWorkflow.Waiting.class,
         DiagnosesWorkflow.Passing.class);
     worker.registerActivitiesImplementations(steps);
     return factory;
@@ -133,6 +142,9 @@ final class StarterWorker {
       }
       keeper.keep(this::poll);
       watch.look();
+      if (workers.isEmpty() && delays.countWaiting() > 0) {
+        poll();
+      }
     } catch (RunbookException | StatusRuntimeException e) {
       LOG.warn("schedules and call-backs wait for Temporal: {}", e.getMessage());
     } catch (RuntimeException e) {

@@ -10,6 +10,7 @@ import dev.tasuki.runs.view.loop.ItemState;
 import dev.tasuki.runs.view.loop.LoopItem;
 import dev.tasuki.runs.view.loop.LoopView;
 import dev.tasuki.values.json.Json;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,8 +49,19 @@ public final class ShowCommand extends OneRunCommand {
       description = "Shows the steps of this loop item, by its name or its path.")
   String item = "";
 
+  @Option(
+      names = "--csv",
+      paramLabel = "OUTPUT",
+      description = "Prints this output, a list, as CSV.")
+  String csv = "";
+
   @Override
   public ExitCode execute() {
+    if (!csv.isEmpty()) {
+      byte[] table = api().bytes(RunPaths.whole(run) + "/tables/" + Api.encoded(csv));
+      terminal().print(new String(table, StandardCharsets.UTF_8));
+      return ExitCode.DONE;
+    }
     if (items || !state.isEmpty()) {
       listItems();
       return ExitCode.DONE;

@@ -6,9 +6,12 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.AnswerRequest;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.protocol.api.DelayedStart;
+import dev.tasuki.protocol.api.DelayedStartRequest;
 import dev.tasuki.protocol.api.Links;
 import dev.tasuki.protocol.api.OpenFailure;
 import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.RepeatedStart;
 import dev.tasuki.protocol.api.ReviewRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.StartAnswer;
@@ -16,8 +19,10 @@ import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.protocol.oncall.OnCallView;
 import dev.tasuki.protocol.oncall.ShiftRequest;
+import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Answer;
@@ -29,6 +34,7 @@ import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.failure.OpenFailures;
 import dev.tasuki.starter.lock.RunLocks;
+import dev.tasuki.starter.run.StartChoices;
 import dev.tasuki.starter.slack.dialog.RunService;
 import dev.tasuki.starter.slack.dialog.RunService.OpenRun;
 import dev.tasuki.values.message.Text;
@@ -63,6 +69,10 @@ final class RecordingRunService implements RunService {
   volatile List<OpenRun> open = List.of();
   volatile Supplier<List<OpenFailure>> failures = List::of;
   volatile List<Pause> pauses = List.of();
+  volatile StartChoices startable =
+      new StartChoices(List.of("prod-a", "prod-b"), List.of(Mode.values()));
+  volatile Optional<RepeatedStart> repetition = Optional.empty();
+  final List<DelayedStart> delayed = new CopyOnWriteArrayList<>();
   volatile Optional<ReviewView> review = Optional.empty();
   final List<String> shown = new CopyOnWriteArrayList<>();
   volatile Runnable beforePage = () -> {};
@@ -73,6 +83,51 @@ final class RecordingRunService implements RunService {
     requestIds.add(id);
     starts.add(request);
     return new StartAnswer(Views.RUN, false, new Links("t", "a"), List.of());
+  }
+
+  @Override
+  public StartChoices startable(Person person, RunbookDefinition runbook) {
+    return startable;
+  }
+
+  @Override
+  public RepeatedStart repetition(Person person, String run) {
+    return repetition.orElseThrow();
+  }
+
+  @Override
+  public boolean offersAgain(Person person, RunView run) {
+    return repetition.isPresent();
+  }
+
+  @Override
+  public DelayedStart startLater(Person person, DelayedStartRequest request, String id) {
+    orders.add(request);
+    delayed.add(
+        new DelayedStart(
+            "abcdefghij",
+            Views.RUN,
+            request.start().runbook(),
+            view.target(),
+            request.start().mode().orElse("dry-run"),
+            request.start().parameters(),
+            "",
+            person.name(),
+            request.at(),
+            DelayedStart.State.WAITING,
+            "",
+            Text.EMPTY));
+    return delayed.getLast();
+  }
+
+  @Override
+  public List<DelayedStart> delayedStarts(Person person) {
+    return delayed;
+  }
+
+  @Override
+  public Answer cancelDelayed(Person person, String id) {
+    return new Answer(delayed.removeIf(it -> it.id().equals(id)), Text.literal("Cancelled " + id));
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.tasuki.protocol.api.AnswerRequest;
 import dev.tasuki.protocol.api.CloseRequest;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.protocol.api.DelayedStartRequest;
 import dev.tasuki.protocol.api.DrillAbortRequest;
 import dev.tasuki.protocol.api.DrillRequest;
 import dev.tasuki.protocol.api.FreezeRequest;
@@ -24,6 +25,7 @@ import dev.tasuki.protocol.api.TakeRequest;
 import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -48,6 +50,13 @@ final class RequestBodies {
         it.definition(),
         it.incident().map(String::strip),
         it.drill());
+  }
+
+  static DelayedStartRequest delayedStart(byte[] body) {
+    BodyFields fields = BodyFields.of(body, DelayedStartRequest.class);
+    return new DelayedStartRequest(
+        start(fields.object("start").toString().getBytes(StandardCharsets.UTF_8)),
+        BodyFields.moment("at", fields.required("at")));
   }
 
   /** Without revision and digest, the answer shows the open approval request. */

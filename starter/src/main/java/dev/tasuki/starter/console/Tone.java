@@ -1,6 +1,7 @@
 package dev.tasuki.starter.console;
 
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.protocol.api.DelayedStart;
 import dev.tasuki.protocol.api.ScheduleResult;
 import dev.tasuki.protocol.standing.StandingJudge;
 import dev.tasuki.record.Mode;
@@ -62,6 +63,15 @@ public enum Tone {
       return ofRun(result.state(), Mode.EXECUTE.word());
     }
     return result.succeeded() ? GOOD : BAD;
+  }
+
+  public static Tone of(DelayedStart.State state) {
+    return switch (state) {
+      case WAITING -> WAITING;
+      case STARTED -> BUSY;
+      case CANCELLED -> SKIPPED;
+      case NOT_STARTED -> BAD;
+    };
   }
 
   public static Tone of(StepState state) {

@@ -8,6 +8,7 @@ import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunState;
@@ -185,6 +186,11 @@ public final class Runs {
 
   private Predicate<ListedRun> visibleTo(Person person) {
     return run -> run.visibleTo(person, pages.allowances());
+  }
+
+  /** Where and how the person may start a runbook. */
+  public StartChoices choices(Person person, RunbookDefinition runbook) {
+    return requests.checks(person).choices(runbook);
   }
 
   /** Whether the person may view the run of this whole id. */

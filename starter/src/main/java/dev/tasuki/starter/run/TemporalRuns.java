@@ -19,6 +19,7 @@ import dev.tasuki.workflows.lock.LockWorkflow;
 import dev.tasuki.workflows.review.ReviewWorkflow;
 import dev.tasuki.workflows.run.RunInput;
 import dev.tasuki.workflows.run.RunOperations;
+import dev.tasuki.workflows.run.RunOutcome;
 import io.grpc.Context;
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;
 import io.temporal.api.history.v1.HistoryEvent;
@@ -31,6 +32,7 @@ import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowUpdateStage;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ScheduledExecutorService;
@@ -227,6 +229,20 @@ public final class TemporalRuns {
   /** The loop items on which a run can be run again. */
   public Rerun failedItems(String id) {
     return query(id, RunOperations.FAILED_ITEMS, Rerun.class, Text.of("no-worker.run"));
+  }
+
+  /** The names of a run's hosts and objects. Most ended runs have them without a worker. */
+  public List<String> objects(ListedRun run) {
+    return Optional.ofNullable(run.run().getCloseTime())
+        .flatMap(_ -> closed.inResult(run.run(), RunOutcome::objects))
+        .orElseGet(
+            () ->
+                List.of(
+                    query(
+                        run.id(),
+                        RunOperations.OBJECTS,
+                        String[].class,
+                        Text.of("no-worker.run"))));
   }
 
   /** Queries the state of a lock. A lock without a workflow is free. */

@@ -7,9 +7,11 @@ import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.slack.app.SlackApp;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.decision.Decisions;
+import dev.tasuki.starter.delayed.DelayedStarts;
 import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.failure.OpenFailures;
 import dev.tasuki.starter.failure.Reruns;
+import dev.tasuki.starter.failure.RunsAgain;
 import dev.tasuki.starter.identity.Identities;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.library.Runbooks;
@@ -90,10 +92,12 @@ final class SlackBeans {
       OnCallShifts shifts,
       FixStarts fixes,
       Reruns reruns,
+      RunsAgain again,
+      DelayedStarts delayed,
       OpenFailures failures) {
     return new StarterRunService(
-        runs, decisions, switching, locks, viewers, runbooks, choices, shifts, fixes, reruns,
-        failures);
+        runs, decisions, switching, locks, viewers, runbooks, choices, shifts, fixes, reruns, again,
+        delayed, failures);
   }
 
   /** Empty where no Slack is configured. */

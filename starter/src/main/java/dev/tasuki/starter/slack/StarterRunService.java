@@ -3,7 +3,10 @@ package dev.tasuki.starter.slack;
 import dev.tasuki.protocol.api.AnswerRequest;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.protocol.api.DelayedStart;
+import dev.tasuki.protocol.api.DelayedStartRequest;
 import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.RepeatedStart;
 import dev.tasuki.protocol.api.ReviewRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.RunSummary;
@@ -14,22 +17,27 @@ import dev.tasuki.protocol.oncall.OnCallView;
 import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.starter.decision.Decisions;
+import dev.tasuki.starter.delayed.DelayedStarts;
 import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.failure.OpenFailures;
 import dev.tasuki.starter.failure.Reruns;
+import dev.tasuki.starter.failure.RunsAgain;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.lock.RunLocks;
 import dev.tasuki.starter.oncall.OnCallShifts;
 import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.run.StartChoices;
 import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.slack.dialog.RunService;
 import dev.tasuki.starter.slack.dialog.RunService.OpenRun;
@@ -52,6 +60,8 @@ record StarterRunService(
     OnCallShifts shifts,
     FixStarts fixes,
     Reruns reruns,
+    RunsAgain again,
+    DelayedStarts delayed,
     OpenFailures broken)
     implements RunService {
   private static final Set<String> ENDED =
@@ -63,6 +73,36 @@ record StarterRunService(
   @Override
   public StartAnswer start(Person person, StartRequest request, String requestId) {
     return runs.start(person, request, Optional.of(requestId));
+  }
+
+  @Override
+  public StartChoices startable(Person person, RunbookDefinition runbook) {
+    return runs.choices(person, runbook);
+  }
+
+  @Override
+  public RepeatedStart repetition(Person person, String run) {
+    return again.of(person, run);
+  }
+
+  @Override
+  public boolean offersAgain(Person person, RunView run) {
+    return again.isOffered(person, run);
+  }
+
+  @Override
+  public DelayedStart startLater(Person person, DelayedStartRequest request, String requestId) {
+    return delayed.add(person, request, Optional.of(requestId));
+  }
+
+  @Override
+  public List<DelayedStart> delayedStarts(Person person) {
+    return delayed.list(person);
+  }
+
+  @Override
+  public Answer cancelDelayed(Person person, String id) {
+    return delayed.cancel(person, id);
   }
 
   @Override

@@ -16,6 +16,8 @@ import dev.tasuki.protocol.api.ApiProblem;
 import dev.tasuki.protocol.api.CloseRequest;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.protocol.api.DelayedStart;
+import dev.tasuki.protocol.api.DelayedStartRequest;
 import dev.tasuki.protocol.api.DrillAbortRequest;
 import dev.tasuki.protocol.api.DrillRequest;
 import dev.tasuki.protocol.api.FreezeRequest;
@@ -27,6 +29,7 @@ import dev.tasuki.protocol.api.OpenFailure;
 import dev.tasuki.protocol.api.OpenIncidentRequest;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.ReadinessReport;
+import dev.tasuki.protocol.api.RepeatedStart;
 import dev.tasuki.protocol.api.ReviewRequest;
 import dev.tasuki.protocol.api.RevocationRequest;
 import dev.tasuki.protocol.api.RunPage;
@@ -92,6 +95,9 @@ final class SchemaNames {
           entry(RunbookSummary.class, "RunbookSummary"),
           entry(RunSummary.class, "RunSummary"),
           entry(StartRequest.class, "StartRequest"),
+          entry(RepeatedStart.class, "RepeatedStart"),
+          entry(DelayedStartRequest.class, "DelayedStartRequest"),
+          entry(DelayedStart.class, "DelayedStart"),
           entry(PlanAnswer.class, "PlanAnswer"),
           entry(StartAnswer.class, "StartAnswer"),
           entry(Links.class, "Links"),

@@ -19,6 +19,7 @@ import io.temporal.workflow.SignalMethod;
 import io.temporal.workflow.UpdateMethod;
 import io.temporal.workflow.UpdateValidatorMethod;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -34,6 +35,7 @@ public interface RunOperations {
   String VIEW = "view";
   String FOLDED_VIEW = "foldedView";
   String FAILED_ITEMS = "failedItems";
+  String OBJECTS = "objects";
   String LEAVE = "leave";
 
   /** The reason that a run sends with {@link #LEAVE}. */
@@ -133,4 +135,7 @@ public interface RunOperations {
 
   @QueryMethod(name = FAILED_ITEMS, description = "The loop items on which it can be run again.")
   Rerun failedItems();
+
+  @QueryMethod(name = OBJECTS, description = "The names of the hosts and objects of the run.")
+  List<String> objects();
 }

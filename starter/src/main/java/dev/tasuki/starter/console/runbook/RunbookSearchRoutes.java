@@ -12,6 +12,7 @@ import dev.tasuki.starter.console.runbook.RunbookScreen.Found;
 import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
+import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.starter.text.ParameterText;
 import io.micronaut.http.HttpRequest;
@@ -34,8 +35,10 @@ final class RunbookSearchRoutes {
   private final Visits visits;
   private final Runbooks runbooks;
   private final RunbookTitles titles;
+  private final Runs runs;
 
-  RunbookSearchRoutes(Visits visits, Runbooks runbooks, RunbookTitles titles) {
+  RunbookSearchRoutes(Visits visits, Runbooks runbooks, RunbookTitles titles, Runs runs) {
+    this.runs = runs;
     this.visits = visits;
     this.runbooks = runbooks;
     this.titles = titles;
@@ -54,7 +57,8 @@ final class RunbookSearchRoutes {
             .filter(word -> !word.isEmpty())
             .toList();
     if (words.isEmpty()) {
-      return new RunbookScreen.Listing(
+      return startable(
+          visit,
           "",
           runbooks.all().stream()
               .map(one -> found(visit, one))
@@ -66,7 +70,8 @@ final class RunbookSearchRoutes {
         new RunbookSearch(runbooks.all().stream().flatMap(one -> one.source().stream()).toList())
             .search(words);
     boolean nearest = found.fitting().isEmpty();
-    return new RunbookScreen.Listing(
+    return startable(
+        visit,
         typed,
         (nearest ? found.nearest() : found.fitting())
             .stream()
@@ -74,6 +79,16 @@ final class RunbookSearchRoutes {
                 .map(one -> found(visit, one))
                 .toList(),
         nearest);
+  }
+
+  /** Those that the reader may start, unless the address asks for all. */
+  private RunbookScreen.Listing startable(
+      Visit visit, String typed, List<Found> all, boolean nearest) {
+    List<Found> shown =
+        visit.query().find("all").isPresent()
+            ? all
+            : all.stream().filter(it -> runs.choices(visit.person(), it.runbook()).any()).toList();
+    return new RunbookScreen.Listing(typed, shown, nearest, all.size() - shown.size());
   }
 
   private Found found(Visit visit, StartableRunbook runbook) {

@@ -4,6 +4,7 @@ import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.protocol.activity.ChoicesRequest;
 import dev.tasuki.protocol.api.StartRequest;
+import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.InputElement.Option;
@@ -53,14 +54,24 @@ record LoadedChoices(RunService service, TasukiConfiguration configuration) {
                           visit.person(), start.runbook(), cluster, source, typed(request)))
               .orElse(List.of()));
     }
-    String kind =
-        source.equals(StartForm.TARGET) ? request.json().path("block_id").asText() : source;
+    Collection<String> names =
+        source.equals(StartForm.TARGET) ? targets(visit) : configured(source);
     return new SlackReply.Options(
-        configured(kind).stream()
+        names.stream()
             .filter(name -> name.contains(typed(request)) && Option.fits(name))
             .limit(InputElement.MOST_OPTIONS)
             .map(Option::of)
             .toList());
+  }
+
+  /** Those on which the person may start the form's runbook. */
+  private List<String> targets(PersonRequest visit) {
+    String id = Json.read(visit.request().note(), StartRequest.class).runbook();
+    return service.runbooks().stream()
+        .map(CheckedRunbook::definition)
+        .filter(runbook -> runbook.id().equals(id))
+        .flatMap(runbook -> service.startable(visit.person(), runbook).targets().stream())
+        .toList();
   }
 
   /** What was typed can always be chosen: the cluster may be what is broken. */

@@ -3,7 +3,10 @@ package dev.tasuki.starter.slack.dialog;
 import dev.tasuki.protocol.api.AnswerRequest;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.protocol.api.DelayedStart;
+import dev.tasuki.protocol.api.DelayedStartRequest;
 import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.RepeatedStart;
 import dev.tasuki.protocol.api.ReviewRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.RunSummary;
@@ -14,13 +17,16 @@ import dev.tasuki.protocol.oncall.OnCallView;
 import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.ReviewView;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.failure.OpenFailures;
 import dev.tasuki.starter.lock.RunLocks;
+import dev.tasuki.starter.run.StartChoices;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -32,6 +38,22 @@ import java.util.Optional;
 public interface RunService {
   /** The same {@code requestId} of the same person is the same run. */
   StartAnswer start(Person person, StartRequest request, String requestId);
+
+  /** Where and how the person may start a runbook. */
+  StartChoices startable(Person person, RunbookDefinition runbook);
+
+  /** The start that repeats a run, which is found as by {@link #page}; nothing is started. */
+  RepeatedStart repetition(Person person, String run);
+
+  /** Whether the person can be offered to repeat this run. */
+  boolean offersAgain(Person person, RunView run);
+
+  /** As {@link #start}, at a later time. */
+  DelayedStart startLater(Person person, DelayedStartRequest request, String requestId);
+
+  List<DelayedStart> delayedStarts(Person person);
+
+  Answer cancelDelayed(Person person, String id);
 
   /** As {@link FixStarts#start}. */
   FixStarts.FixStart fix(Person person, String run, int number);

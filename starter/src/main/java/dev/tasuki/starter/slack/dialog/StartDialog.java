@@ -2,7 +2,9 @@ package dev.tasuki.starter.slack.dialog;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.DelayedStartRequest;
 import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.RepeatedStart;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.plan.PlanCard;
@@ -25,6 +27,9 @@ import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.plan.Plans;
 import dev.tasuki.starter.text.ParameterText;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.MomentText;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -34,6 +39,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** From a form or a typed line to the plan, and from its confirmation to the run. */
 record StartDialog(
@@ -47,13 +53,19 @@ record StartDialog(
    *
    * @param request with the target and the digest of the definition
    * @param cause the same for two clicks on one button, so that they are one run
+   * @param at when it is to start, unless that is now
    */
-  record Shown(StartRequest request, String cause) {}
+  record Shown(StartRequest request, String cause, Optional<Instant> at) {
+    Shown(StartRequest request, String cause) {
+      this(request, cause, Optional.empty());
+    }
+  }
 
   /** A line that lacks something opens the form. Nothing is changed without a confirmed plan. */
   SlackReply typed(PersonRequest visit, TypedCommand typed) {
     RunbookDefinition runbook = form.runbook(visit, typed.subject().orElseThrow());
-    StartRequest request = here(visit, request(runbook, typed));
+    Shown asked = read(visit, runbook, typed);
+    StartRequest request = asked.request();
     boolean plans = typed.verb().equals("plan");
     boolean lacks =
         runbook.parameters().stream()
@@ -62,9 +74,8 @@ record StartDialog(
                     one.required()
                         && Collections.disjoint(one.names(), request.parameters().keySet()));
     if (lacks || form.lacksTarget(runbook, request) || (typed.named().isEmpty() && !plans)) {
-      return form.open(visit, request);
+      return form.open(visit, request, asked.at(), List.of());
     }
-    Shown asked = new Shown(request, visit.request().clickId());
     if (plans) {
       return plan(visit, asked);
     }
@@ -82,7 +93,7 @@ record StartDialog(
                 .confirmation()
                 .map(given -> given.isOf(plan) ? "dialog.plan.mistyped" : "dialog.plan.other")
                 .orElse("dialog.plan.first")));
-    lines.addAll(words(visit, plan, request));
+    lines.addAll(words(visit, plan, asked));
     String value = Json.write(asked);
     boolean fitsButton = value.length() <= Block.Button.LONGEST_VALUE;
     // Whoever has typed a confirmation is told how to correct it.
@@ -115,7 +126,7 @@ record StartDialog(
         ParameterFields.mistakes(
             visit, form.fields(visit, request.runbook()), request.parameters());
     return mistakes.isEmpty()
-        ? plan(visit, new Shown(request, visit.request().clickId()))
+        ? plan(visit, new Shown(request, visit.request().clickId(), StartForm.time(visit)))
         : new SlackReply.Mistakes(mistakes);
   }
 
@@ -135,6 +146,19 @@ record StartDialog(
                     Optional.of(view.reasonForExecution()).filter(reason -> !reason.isEmpty()),
                     Optional.empty())),
             "slack-" + view.start().firstRunId()));
+  }
+
+  /** The plan of a run with the inputs of an earlier one; its form if something differs. */
+  SlackReply again(PersonRequest visit, String run) {
+    RepeatedStart again = service.repetition(visit.person(), run);
+    return again.differences().isEmpty()
+        ? plan(visit, new Shown(again.request(), visit.request().clickId()))
+        : form.open(visit, again.request(), Optional.empty(), again.differences());
+  }
+
+  SlackReply typedAgain(PersonRequest visit, TypedCommand typed) {
+    typed.allow();
+    return again(visit, typed.subject().orElseThrow(() -> Declined.usage("dialog.again.usage")));
   }
 
   /** Leads to the approval request of a fix; to its plan or form if it cannot be started so. */
@@ -170,7 +194,7 @@ record StartDialog(
                 + visit.text("dialog.mode." + asked.request().mode().orElse(Mode.DRY_RUN.word()))
                 + "*",
             Block.Button.of(visit.text("dialog.plan.edit"), StartForm.FORM, "edit")));
-    blocks.addAll(Lines.sections(words(visit, plan, asked.request())));
+    blocks.addAll(Lines.sections(words(visit, plan, asked)));
     blocks.addAll(
         ScriptBlocks.of(
             ScriptCard.of(plan.scripts(), visit.language()),
@@ -197,12 +221,24 @@ record StartDialog(
     return start(visit, shown);
   }
 
-  private List<String> words(PersonRequest visit, PlanAnswer plan, StartRequest request) {
-    return PlanWords.of(
-        plan, form.runbook(visit, plan.runbook()).title(), request, visit.language());
+  private List<String> words(PersonRequest visit, PlanAnswer plan, Shown asked) {
+    String title = form.runbook(visit, plan.runbook()).title();
+    return Stream.concat(
+            PlanWords.of(plan, title, asked.request(), visit.language()).stream(),
+            asked.at().stream()
+                .map(
+                    at ->
+                        visit.text("dialog.delayed.plan", SlackText.date(at))
+                            + " "
+                            + visit.text("delayed.about")))
+        .toList();
   }
 
   private SlackReply start(PersonRequest visit, Shown shown) {
+    if (shown.at().isPresent()) {
+      DelayedStartRequest later = new DelayedStartRequest(shown.request(), shown.at().get());
+      return DelayedDialog.taken(visit, service.startLater(visit.person(), later, shown.cause()));
+    }
     String title = form.runbook(visit, shown.request().runbook()).title();
     StartAnswer answer = service.start(visit.person(), shown.request(), shown.cause());
     List<String> lines = new ArrayList<>(List.of("*" + SlackText.line(title, 300) + "*"));
@@ -250,14 +286,19 @@ record StartDialog(
             .confirmed(
                 Optional.of(plan.target()).filter(Target::isPlace).map(Target::name),
                 plan.definitionDigest()),
-        asked.cause());
+        asked.cause(),
+        asked.at());
   }
 
   private static boolean executes(StartRequest request) {
     return request.mode().equals(Optional.of(Mode.EXECUTE.word()));
   }
 
-  private static StartRequest request(RunbookDefinition runbook, TypedCommand typed) {
+  private static Instant time(String typed) {
+    return MomentText.parse(typed).orElseThrow(() -> Declined.usage("dialog.delayed.time", typed));
+  }
+
+  private Shown read(PersonRequest visit, RunbookDefinition runbook, TypedCommand typed) {
     if (typed.words().size() > 1) {
       throw Declined.usage("dialog.typed.parameter", typed.words().get(1));
     }
@@ -278,18 +319,21 @@ record StartDialog(
     if (drill.isPresent() && !drill.get().matches("(?i)true|false")) {
       throw Declined.usage("dialog.typed.drill", drill.get());
     }
+    Optional<Instant> at = take.apply("run.at").or(() -> take.apply("at")).map(StartDialog::time);
     if (!rest.isEmpty()) {
       throw new Declined(
           RunbookError.PARAMETER_INVALID, "dialog.start.parameter", runbook.id(), rest.firstKey());
     }
-    return new StartRequest(
-        runbook.id(),
-        target,
-        parameters,
-        mode,
-        reason,
-        Optional.empty(),
-        incident,
-        drill.map(Boolean::valueOf));
+    StartRequest request =
+        new StartRequest(
+            runbook.id(),
+            target,
+            parameters,
+            mode,
+            reason,
+            Optional.empty(),
+            incident,
+            drill.map(Boolean::valueOf));
+    return new Shown(here(visit, request), visit.request().clickId(), at);
   }
 }

@@ -4,7 +4,6 @@ import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.StartRequest;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
@@ -13,23 +12,25 @@ import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.blockkit.StartOffer;
+import dev.tasuki.starter.run.StartChoices;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
+import dev.tasuki.values.type.MomentText;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The form that starts a runbook: target, parameters, mode and reason. */
 record StartForm(RunService service, LoadedChoices choices) {
   static final String FORM = "tasuki.start-form";
   static final String TARGET = "tasuki.target";
+  private static final String TIME = "at";
 
   /** {@code cluster}, {@code account} or {@code none}; also the name of the target's field. */
   static String kindOf(RunbookDefinition runbook) {
@@ -78,12 +79,13 @@ record StartForm(RunService service, LoadedChoices choices) {
 
   /** From the plan back to the form. */
   SlackReply reopen(PersonRequest visit) {
-    return open(visit, Json.read(visit.request().note(), StartDialog.Shown.class).request());
+    StartDialog.Shown shown = Json.read(visit.request().note(), StartDialog.Shown.class);
+    return open(visit, shown.request(), shown.at(), List.of());
   }
 
   /** Slack asks for choices without the other fields, so the form has to carry the target. */
   SlackReply targetChosen(PersonRequest visit) {
-    return open(visit, read(visit));
+    return open(visit, read(visit), time(visit), List.of());
   }
 
   /** Whether the form has to ask where. */
@@ -92,9 +94,19 @@ record StartForm(RunService service, LoadedChoices choices) {
   }
 
   SlackReply open(PersonRequest visit, StartRequest given) {
+    return open(visit, given, Optional.empty(), List.of());
+  }
+
+  /** The same with a time for the start, and with warnings above the fields. */
+  SlackReply open(
+      PersonRequest visit, StartRequest given, Optional<Instant> at, List<Text> warnings) {
     RunbookDefinition runbook = runbook(visit, given.runbook());
+    StartChoices allowed = service.startable(visit.person(), runbook);
+    if (!allowed.any()) {
+      throw new RunbookException(RunbookError.NOT_ALLOWED, Text.of("start.nowhere", runbook.id()));
+    }
     String kind = kindOf(runbook);
-    Collection<String> places = choices.configured(kind);
+    List<String> places = allowed.targets();
     Optional<String> target =
         given
             .target()
@@ -105,6 +117,8 @@ record StartForm(RunService service, LoadedChoices choices) {
         .summary()
         .filter(text -> !text.isBlank())
         .ifPresent(text -> blocks.add(Block.Context.of(SlackText.line(text, 600))));
+    warnings.forEach(
+        text -> blocks.add(Block.Section.of(SlackText.line(text.in(visit.language()), 600))));
     if (runbook.target() != TargetKind.NONE) {
       blocks.add(
           Block.Input.of(
@@ -125,14 +139,22 @@ record StartForm(RunService service, LoadedChoices choices) {
             visit.text("dialog.form.mode"),
             InputElement.among(
                 "radio_buttons",
-                Stream.of(Mode.values())
+                allowed.modes().stream()
                     .map(
                         mode ->
                             InputElement.Option.of(
                                 visit.text("dialog.mode." + mode.word()), mode.word()))
                     .toList(),
-                List.of(given.mode().orElse(Mode.DRY_RUN.word())))));
+                List.of(allowed.initialMode(given.mode())))));
     blocks.add(visit.reason(given.reason().orElse("")).optionalIf(true));
+    InputElement picker = InputElement.of("datetimepicker");
+    blocks.add(
+        Block.Input.of(
+                TIME,
+                visit.text("delayed.field"),
+                at.map(it -> picker.with("initial_date_time", it.getEpochSecond())).orElse(picker))
+            .withHint(visit.text("delayed.field.hint"))
+            .optionalIf(true));
     return visit.form(
         "dialog.form",
         FORM,
@@ -147,6 +169,11 @@ record StartForm(RunService service, LoadedChoices choices) {
                 given.incident(),
                 given.drill())),
         blocks);
+  }
+
+  /** The later time that was picked for the start. */
+  static Optional<Instant> time(PersonRequest visit) {
+    return visit.request().values(TIME).stream().findFirst().flatMap(MomentText::parse);
   }
 
   StartRequest read(PersonRequest visit) {
