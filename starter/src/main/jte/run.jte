@@ -34,6 +34,7 @@
       <p id="outdated" class="banner waiting" role="alert" hidden><span>${words.text("web.outdated")} <a href="${visit.address()}">${words.text("web.outdated.show")}</a></span></p>
       @if(!visit.query().get("item").isEmpty())<p class="banner busy"><span>${words.text("web.items.one")} <a href="${PagePaths.run(run.id())}">${words.text("web.items.back")}</a></span></p>@endif
       <div id="asked" class="stack" data-live data-shown="${page.shown()}">@template.run.asked(visit = visit, page = page)</div>
+      <div id="files" data-live>@template.run.files(words = words, files = page.files())</div>
       <div id="loops" class="stack" data-live>@template.run.loops(visit = visit, run = run)</div>
       <div id="record" class="stack" data-live>@template.run.record(words = words, run = run, told = told)</div>
       <div id="output" data-live>@template.run.output(words = words, page = page)</div>

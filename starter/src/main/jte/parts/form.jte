@@ -4,7 +4,7 @@
 @param Visit visit
 @param ActionForm form
 @param boolean confirms = false
-<form method="post" action="${visit.address()}" class="form">
+<form method="post" action="${visit.address()}" class="form" enctype="${form.inputs().stream().anyMatch(it -> it.type().equals("file")) ? "multipart/form-data" : null}">
   <input type="hidden" name="token" value="${visit.formToken()}">
   <input type="hidden" name="click" value="${UUID.randomUUID().toString()}">
   @for(var field : form.hidden().entrySet())

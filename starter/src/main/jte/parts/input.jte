@@ -11,6 +11,8 @@
       <label class="tick"><input type="radio" name="${input.name()}" value="${choice.value()}" checked="${choice.value().equals(value)}" required="${input.required()}">${choice.label()}</label>
     @endfor
   </fieldset>
+@elseif(input.type().equals("file"))
+  @template.parts.upload(words = words, input = input, value = value)
 @elseif(input.type().equals("checkbox"))
   <label class="tick"><input type="checkbox" name="${input.name()}" checked="${!value.isEmpty()}" required="${input.required()}">${input.label()}</label>
 @else

@@ -30,6 +30,7 @@ import javax.net.ssl.SSLHandshakeException;
 public final class Api {
   private static final Duration CONNECT = Duration.ofSeconds(5);
   private static final Duration ANSWER = Duration.ofSeconds(40);
+  private static final Duration UPLOAD = Duration.ofMinutes(5);
 
   private final URI base;
   private final String token;
@@ -67,6 +68,17 @@ public final class Api {
     HttpRequest request =
         HttpRequest.newBuilder(posting(path, Json.write(body)), (_, _) -> true)
             .header("Idempotency-Key", key)
+            .build();
+    return send(request, Json.mapper().constructType(type));
+  }
+
+  /** Sends the content of a file. */
+  public <T> Reply<T> upload(String path, byte[] content, Class<T> type) {
+    HttpRequest request =
+        request(path)
+            .timeout(UPLOAD)
+            .header("Content-Type", "application/octet-stream")
+            .POST(HttpRequest.BodyPublishers.ofByteArray(content))
             .build();
     return send(request, Json.mapper().constructType(type));
   }

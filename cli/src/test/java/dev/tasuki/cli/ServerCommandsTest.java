@@ -70,7 +70,7 @@ class ServerCommandsTest {
   }
 
   private static RunPage withOutput(RunState state) {
-    return new RunPage(ShownRun.in(state).view(), ShownRun.LINKS, List.of(), true);
+    return new RunPage(ShownRun.in(state).view(), ShownRun.LINKS, List.of(), true, false);
   }
 
   private static ScriptLog log(OutputLine line) {

@@ -18,6 +18,7 @@ import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.breaker.Breakers;
 import dev.tasuki.starter.breaker.TemporalBreakers;
 import dev.tasuki.starter.decision.Decisions;
+import dev.tasuki.starter.file.FileUploads;
 import dev.tasuki.starter.health.OverviewGauges;
 import dev.tasuki.starter.health.Readiness;
 import dev.tasuki.starter.health.SourceHealth;
@@ -117,6 +118,7 @@ final class StarterBeans {
       TemporalRuns temporal,
       SearchableNamespace namespace,
       LostRuns lost,
+      FileUploads uploads,
       Signer signer,
       Clock clock) {
     boolean announce = configuration.slack().isPresent() || configuration.systems().hasWebhooks();
@@ -124,6 +126,7 @@ final class StarterBeans {
         temporal,
         namespace,
         lost,
+        uploads,
         new RunLinks(configuration),
         signer,
         clock,

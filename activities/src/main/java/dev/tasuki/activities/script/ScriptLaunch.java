@@ -12,17 +12,32 @@ import java.util.TreeMap;
  * @param interpreter the command and its arguments, to which the script's file is appended
  * @param secrets variables whose values must not appear in a command line, specification or log
  * @param timeLimit after which the place itself stops the script, in case no worker comes back
+ * @param files by the variable that gets the file's path
+ * @param returnsFiles whether the script gets {@code $TASUKI_FILES}, a folder for such files
  */
 public record ScriptLaunch(
     List<String> interpreter,
     String text,
     Map<String, String> variables,
     Map<String, String> secrets,
-    Duration timeLimit) {
+    Duration timeLimit,
+    Map<String, CarriedFile> files,
+    boolean returnsFiles) {
   public ScriptLaunch {
     interpreter = List.copyOf(interpreter);
     variables = Collections.unmodifiableSortedMap(new TreeMap<>(variables));
     secrets = Collections.unmodifiableSortedMap(new TreeMap<>(secrets));
+    files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
+  }
+
+  /** A script without files. */
+  public ScriptLaunch(
+      List<String> interpreter,
+      String text,
+      Map<String, String> variables,
+      Map<String, String> secrets,
+      Duration timeLimit) {
+    this(interpreter, text, variables, secrets, timeLimit, Map.of(), false);
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.tasuki.activities.script;
 
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
@@ -50,6 +52,16 @@ public interface ScriptPlace extends AutoCloseable {
    */
   ScriptObservation observe(
       Reservation reservation, long stdoutOffset, long stderrOffset, Duration wait);
+
+  /**
+   * Returns a file that an ended script has named as an output. Each call gives the same content.
+   *
+   * @throws RunbookException {@code TARGET_INVALID} if it is missing, unreadable or too large, or
+   *     the place carries no files
+   */
+  default byte[] fetch(Reservation reservation, String output, String path) {
+    throw new RunbookException(RunbookError.TARGET_INVALID, Text.of("shell.carries-no-files"));
+  }
 
   /**
    * Ends the script's whole process group, or revokes an unused reservation. The output, and the

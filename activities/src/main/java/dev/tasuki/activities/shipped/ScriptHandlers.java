@@ -8,6 +8,7 @@ import dev.tasuki.activities.script.host.ListHostsHandler;
 import dev.tasuki.activities.script.local.LocalPlaces;
 import dev.tasuki.activities.script.output.ScriptRecorder;
 import dev.tasuki.activities.script.run.RunnerPlaces;
+import dev.tasuki.activities.script.run.ScriptFiles;
 import dev.tasuki.activities.script.run.ScriptServices;
 import dev.tasuki.activities.script.secret.HandedSecrets;
 import dev.tasuki.activities.script.secret.ScriptSecrets;
@@ -17,6 +18,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.payload.SharedStore;
 import java.time.InstantSource;
@@ -50,7 +52,8 @@ public final class ScriptHandlers {
             access,
             new RunnerPlaces(clusters, aws, systems, secrets, machine),
             new ScriptSecrets(secrets, aws, clusters, handed),
-            new ScriptRecorder(store, journal, handed, InstantSource.system()));
+            new ScriptRecorder(store, journal, handed, InstantSource.system()),
+            new ScriptFiles(new FileStore(store), journal, InstantSource.system()));
     List<ActionHandler<?, ?>> handlers = new ArrayList<>(services.handlers());
     handlers.add(new ListHostsHandler(access::runner, aws));
     return List.copyOf(handlers);

@@ -65,6 +65,9 @@ public final class RunnerAccess {
     input
         .secrets()
         .forEach((variable, reference) -> rules.checkSecret(identity, variable, reference));
+    if (!input.files().isEmpty() || input.returnsFiles()) {
+      rules.checkCarriesFiles();
+    }
     Optional<RunnerWorkload> workload = rules.workload(input.namespace(), input.workload());
     return new RunnerGrant(
         rules.runner(),

@@ -4,6 +4,7 @@ import dev.tasuki.activities.aws.sdk.SdkCalls;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.output.ScriptRecorder;
+import dev.tasuki.activities.script.run.ScriptFiles;
 import dev.tasuki.activities.script.run.ScriptServices;
 import dev.tasuki.activities.script.secret.HandedSecrets;
 import dev.tasuki.activities.script.secret.ScriptSecrets;
@@ -13,12 +14,15 @@ import dev.tasuki.activities.script.shell.ShellResult;
 import dev.tasuki.activities.trust.RunnerAccess;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.runs.file.FileStore;
+import dev.tasuki.runs.payload.PayloadFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +34,7 @@ final class ScriptWorker implements AutoCloseable {
 
   final RecordingCredentials credentials = new RecordingCredentials();
   final ThroughTemporal temporal;
+  final FileStore files;
   volatile Runnable onOpen = () -> {};
   volatile Switches switches = _ -> {};
   volatile PlaceDescription description =
@@ -37,6 +42,7 @@ final class ScriptWorker implements AutoCloseable {
 
   ScriptWorker(Path folder, String stateDirectory) {
     credentials.approvers = List.of("hanako");
+    files = new FileStore(Optional.of(new PayloadFolder(folder.resolve("payloads"))));
     String state = folder.resolve(stateDirectory).toString();
     String yaml =
         """
@@ -61,7 +67,8 @@ final class ScriptWorker implements AutoCloseable {
                 SdkCalls.NONE,
                 new ConfiguredClusters(new TreeMap<>()),
                 HandedSecrets.NONE),
-            ScriptRecorder.NONE);
+            ScriptRecorder.NONE,
+            new ScriptFiles(files, Journal.NONE, InstantSource.system()));
     temporal =
         new ThroughTemporal(
             new ActionActivity(

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Permission;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Terminal;
+import dev.tasuki.cli.run.GivenFiles;
 import dev.tasuki.configuration.LocalConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.protocol.api.PlanAnswer;
@@ -30,7 +31,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.SortedMap;
 
 /** Checks the file, pins it and its target, shows the plan, and commits the run to its folder. */
 record FirstStart(
@@ -52,9 +53,11 @@ record FirstStart(
                 () ->
                     new CliException(ExitCode.NO, command.text("local.no-runbook", command.file)));
     StartRules.checkReviewed(runbook.pin(), invocation.mode());
+    GivenFiles given = new GivenFiles(command, invocation.files());
+    SortedMap<String, Object> values = given.beside(invocation.parameters());
     // This spares a start in vain. Defaults that depend on the target are left to the starter.
     if (runbook.variants().size() == 1) {
-      var _ = ParameterValues.check(runbook.definition(), invocation.parameters()).valid();
+      var _ = ParameterValues.check(runbook.definition(), values).valid();
     }
     PinnedTarget target = new TargetChoice(command, team, settings).of(runbook);
     SavedRun run =
@@ -72,7 +75,7 @@ record FirstStart(
             new StartRequest(
                 runbook.definition().id(),
                 target.name(),
-                new TreeMap<>(invocation.parameters()),
+                values,
                 Optional.of(invocation.mode().word()),
                 command.reply.reason,
                 Optional.empty()),
@@ -85,6 +88,7 @@ record FirstStart(
         SingleFiles.check(List.of(file.source()), local.runbooks(), Optional.of(local)),
         file.source());
     services.awaitReady();
+    given.upload(services.api());
     PlanAnswer plan = services.api().post("plans", run.start(), PlanAnswer.class).value();
     report.plan(run, plan, beside, slackActions(runbook));
     if (terminal.interactive()) {

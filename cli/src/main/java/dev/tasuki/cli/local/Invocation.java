@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
  *
  * @param file absolute
  * @param typedFile as it was typed
+ * @param files the paths of {@code --file}. A run keeps the content that it began with
  * @param options those of {@link TargetOptions}
  * @param state the state folder, if it was named
  */
@@ -23,6 +24,7 @@ record Invocation(
     String typedFile,
     Mode mode,
     SortedMap<String, String> parameters,
+    SortedMap<String, String> files,
     SortedMap<String, String> options,
     Optional<String> state) {
 
@@ -39,6 +41,7 @@ record Invocation(
     return sameFile
         && mode == earlier.mode
         && parameters.equals(earlier.parameters)
+        && files.equals(earlier.files)
         && options.equals(earlier.options);
   }
 
@@ -47,6 +50,7 @@ record Invocation(
     boolean here = directory.resolve(typedFile).normalize().toString().equals(file);
     List<String> words = new ArrayList<>(List.of(here ? typedFile : file));
     parameters.forEach((name, value) -> words.addAll(List.of("-p", name + "=" + value)));
+    files.forEach((name, path) -> words.addAll(List.of("--file", name + "=" + path)));
     options.forEach((name, value) -> words.addAll(List.of(name, value)));
     words.addAll(List.of("--mode", mode.word()));
     state.ifPresent(folder -> words.addAll(List.of("--state", folder)));

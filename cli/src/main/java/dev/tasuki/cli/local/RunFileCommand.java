@@ -6,6 +6,7 @@ import dev.tasuki.cli.ConfiguredCommand;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.Terminal;
+import dev.tasuki.cli.run.GivenFiles;
 import dev.tasuki.configuration.installation.UserFolder;
 import dev.tasuki.record.Mode;
 import dev.tasuki.values.problem.CauseText;
@@ -49,6 +50,15 @@ public final class RunFileCommand extends ConfiguredCommand {
 
   @Option(names = "-p", paramLabel = "NAME=VALUE", description = "A parameter. Repeatable.")
   Map<String, String> parameters = new LinkedHashMap<>();
+
+  @Option(names = "--file", paramLabel = "NAME=PATH", description = GivenFiles.DESCRIPTION)
+  Map<String, String> files = new LinkedHashMap<>();
+
+  @Option(
+      names = "--download",
+      paramLabel = "FOLDER",
+      description = "Where the files that scripts return are saved. Default: with the run.")
+  Optional<Path> download = Optional.empty();
 
   @Option(
       names = "--mode",
@@ -100,6 +110,7 @@ public final class RunFileCommand extends ConfiguredCommand {
             file.normalize().toString(),
             chosen,
             new TreeMap<>(parameters),
+            new TreeMap<>(files),
             where.named(),
             named.map(Path::toString));
     Terminal screen = output == Output.json ? terminal().printingToErr() : terminal();
@@ -145,7 +156,12 @@ public final class RunFileCommand extends ConfiguredCommand {
               : new FirstStart(this, report, folder, services).of(project, state);
       try (var _ = report.onInterruption(run)) {
         Attendant attendant = new Attendant(this, report, services, folder);
-        return report.stopped(folder, run, attendant.attend(services.runId(run)));
+        Attendant.Stop stop = attendant.attend(services.runId(run));
+        if (stop.waiting().isEmpty()) {
+          new ReturnedFiles(this, report.screen(), services.api())
+              .save(stop.runs(), Optional.of(folder.path()).filter(_ -> invocation.executes()));
+        }
+        return report.stopped(folder, run, stop);
       }
     }
   }

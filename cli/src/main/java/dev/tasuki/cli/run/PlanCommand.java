@@ -5,7 +5,6 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import java.util.Optional;
-import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -19,18 +18,18 @@ public final class PlanCommand extends NewRunCommand {
 
   @Override
   public ExitCode execute() {
+    Api api = api();
     Api.Reply<PlanAnswer> reply =
-        api()
-            .post(
-                "plans",
-                new StartRequest(
-                    runbook,
-                    Optional.ofNullable(target),
-                    new TreeMap<>(parameters),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty()),
-                PlanAnswer.class);
+        api.post(
+            "plans",
+            new StartRequest(
+                runbook,
+                Optional.ofNullable(target),
+                uploaded(api),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty()),
+            PlanAnswer.class);
     PlanText text = new PlanText(language(), terminal().color());
     return print(reply, plan -> terminal().fitted(details ? text.whole(plan) : text.of(plan)));
   }

@@ -57,6 +57,9 @@ final class RunWatch {
   }
 
   private void printAllOutputOrHint(RunPage page) {
+    if (page.files()) {
+      terminal.print(Text.of("cli.files.hint", page.view().id()).in(language) + "\n");
+    }
     if (details) {
       printVerbatim(
           new OutputWatch(api, terminal, language)

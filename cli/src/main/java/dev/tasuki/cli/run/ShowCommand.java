@@ -3,6 +3,8 @@ package dev.tasuki.cli.run;
 import dev.tasuki.cli.Api;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
+import dev.tasuki.cli.Terminal;
+import dev.tasuki.runs.file.RunFile;
 import dev.tasuki.runs.view.LoopText;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.loop.ItemSelection;
@@ -10,6 +12,7 @@ import dev.tasuki.runs.view.loop.ItemState;
 import dev.tasuki.runs.view.loop.LoopItem;
 import dev.tasuki.runs.view.loop.LoopView;
 import dev.tasuki.values.json.Json;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,8 +50,18 @@ public final class ShowCommand extends OneRunCommand {
       description = "Shows the steps of this loop item, by its name or its path.")
   String item = "";
 
+  @Option(names = "--files", description = "Lists the files that it was given or has returned.")
+  boolean files;
+
+  @Option(names = "--download", paramLabel = "FOLDER", description = "Saves those files there.")
+  Optional<Path> download = Optional.empty();
+
   @Override
   public ExitCode execute() {
+    if (files || download.isPresent()) {
+      showFiles();
+      return ExitCode.DONE;
+    }
     if (items || !state.isEmpty()) {
       listItems();
       return ExitCode.DONE;
@@ -59,6 +72,18 @@ public final class ShowCommand extends OneRunCommand {
     }
     view.once(run);
     return ExitCode.DONE;
+  }
+
+  private void showFiles() {
+    Terminal screen = output == Output.json ? terminal().printingToErr() : terminal();
+    FileDownloads downloads = new FileDownloads(api(), screen, run);
+    List<RunFile> all = downloads.list();
+    download.ifPresent(folder -> downloads.save(all, folder));
+    if (output == Output.json) {
+      terminal().print(Json.write(all) + "\n");
+    } else if (download.isEmpty() || all.isEmpty()) {
+      downloads.print(all);
+    }
   }
 
   private void listItems() {

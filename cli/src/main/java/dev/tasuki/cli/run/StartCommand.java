@@ -13,7 +13,7 @@ import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -68,7 +68,8 @@ public final class StartCommand extends NewRunCommand {
       throw wrongUsage("cli.start.yes");
     }
     Api api = api();
-    StartRequest request = request(Optional.ofNullable(target), Optional.empty());
+    SortedMap<String, Object> values = uploaded(api);
+    StartRequest request = request(values, Optional.ofNullable(target), Optional.empty());
     if (executes) {
       PlanAnswer plan = api.post("plans", request, PlanAnswer.class).value();
       show(plan);
@@ -77,6 +78,7 @@ public final class StartCommand extends NewRunCommand {
       }
       request =
           request(
+              values,
               Optional.of(plan.target()).filter(Target::isPlace).map(Target::name),
               Optional.of(plan.definitionDigest()));
     }
@@ -88,11 +90,12 @@ public final class StartCommand extends NewRunCommand {
         : ExitCode.DONE;
   }
 
-  private StartRequest request(Optional<String> where, Optional<String> definition) {
+  private StartRequest request(
+      SortedMap<String, Object> values, Optional<String> where, Optional<String> definition) {
     return new StartRequest(
         runbook,
         where,
-        new TreeMap<>(parameters),
+        values,
         Optional.of(mode),
         Optional.ofNullable(reason),
         definition,

@@ -77,6 +77,7 @@ final class ContinuationTest {
                 Mode.EXECUTE,
                 new TreeMap<>(),
                 new TreeMap<>(),
+                new TreeMap<>(),
                 Optional.of("state")),
             Instant.EPOCH,
             "aiko",

@@ -97,7 +97,13 @@ final class RunFileCommandTest {
             new SavedRun(
                 SavedRun.FORMAT,
                 new Invocation(
-                    file, file, Mode.EXECUTE, parameters, new TreeMap<>(), Optional.empty()),
+                    file,
+                    file,
+                    Mode.EXECUTE,
+                    parameters,
+                    new TreeMap<>(),
+                    new TreeMap<>(),
+                    Optional.empty()),
                 Instant.EPOCH,
                 "aiko",
                 Optional.empty(),

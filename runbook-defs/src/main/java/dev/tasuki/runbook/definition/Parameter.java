@@ -42,6 +42,16 @@ public record Parameter(
     return !optional && defaultValue.isEmpty();
   }
 
+  /** Whether forms ask for an upload. An attachment with such a constraint holds an id. */
+  public boolean asksForFile() {
+    return type == ParameterType.FILE
+        || (type == ParameterType.ATTACHMENT
+            && choices.isEmpty()
+            && pattern.isEmpty()
+            && max.isEmpty()
+            && defaultValue.isEmpty());
+  }
+
   /** The same without a default, and not required. */
   public Parameter asOptional() {
     return new Parameter(

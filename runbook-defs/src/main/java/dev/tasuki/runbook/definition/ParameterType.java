@@ -22,7 +22,11 @@ public enum ParameterType {
   GROUP("group"),
   RUNBOOK("runbook"),
   SECRET("secret"),
+  FILE("file"),
+
+  /** Takes a file too, and any other word, as it did before there were files. */
   ATTACHMENT("attachment"),
+
   LIST("list");
 
   private final String word;

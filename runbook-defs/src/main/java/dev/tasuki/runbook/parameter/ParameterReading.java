@@ -6,6 +6,7 @@ import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
+import dev.tasuki.values.type.FileReference;
 import dev.tasuki.values.type.MomentText;
 import dev.tasuki.values.type.SizeUnit;
 import dev.tasuki.values.type.ValueType;
@@ -57,6 +58,7 @@ public sealed interface ParameterReading {
           PERSON,
           GROUP,
           RUNBOOK,
+          FILE,
           ATTACHMENT ->
           new ValueType.Text();
       case SECRET -> new ValueType.Secret();
@@ -67,6 +69,12 @@ public sealed interface ParameterReading {
   static ParameterReading of(Parameter parameter, Object given) {
     if (parameter.type() == ParameterType.LIST) {
       return list(parameter, given);
+    }
+    Optional<FileReference> file = FileReference.parse(given);
+    if (parameter.type() == ParameterType.FILE && file.isPresent()) {
+      return FileBounds.brokenBy(parameter, file.get())
+          .<ParameterReading>map(Bad::new)
+          .orElse(new Good(given));
     }
     ParameterReading reading = scalar(parameter.type(), given);
     return switch (reading) {
@@ -116,6 +124,10 @@ public sealed interface ParameterReading {
       case GROUP -> text(given, pattern(type), Text.of("expected.group"));
       case RUNBOOK -> text(given, pattern(type), Text.of("expected.runbook"));
       case SECRET -> text(given, pattern(type), Text.of("expected.secret"));
+      case FILE ->
+          FileReference.parse(given).isPresent()
+              ? new Good(given)
+              : new Bad(Text.of("expected.uploaded-file"));
       case ATTACHMENT -> text(given, pattern(type), Text.of("expected.attachment"));
       case INT -> whole(given);
       case NUMBER -> number(given);
@@ -139,7 +151,7 @@ public sealed interface ParameterReading {
       case GROUP -> "@(?:[a-z0-9][-a-z0-9]*|duty:[a-z][-a-z0-9]*(?::backup)?)";
       case RUNBOOK -> "[a-z][-a-z0-9]*";
       case SECRET -> "secret:[^/\\s]+/\\S+";
-      case ATTACHMENT -> "\\S+";
+      case FILE, ATTACHMENT -> "\\S+";
       case STRING, TEXT, INT, NUMBER, BOOL, DURATION, TIMESTAMP, LIST -> "";
     };
   }

@@ -3,10 +3,12 @@ package dev.tasuki.runbook.parameter;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
+import dev.tasuki.values.type.FileReference;
 import dev.tasuki.values.type.Values;
 import dev.tasuki.values.type.VisibleText;
 import java.util.ArrayList;
@@ -188,7 +190,10 @@ public final class ParameterValues {
                         ofForm ? "form.field.missing" : "parameter.missing",
                         parameter.name(),
                         type)),
-        Optional.of(Text.of("parameter.missing.hint", parameter.name())));
+        Optional.of(
+            parameter.type() == ParameterType.FILE
+                ? Text.of("parameter.missing.file-hint", parameter.name())
+                : Text.of("parameter.missing.hint", parameter.name())));
   }
 
   private static Complaint wrong(
@@ -198,7 +203,7 @@ public final class ParameterValues {
         Text.of(
             ofForm ? "form.field.wrong" : "parameter.wrong",
             parameter.name(),
-            shown(value.toString()),
+            shown(FileReference.parse(value).map(FileReference::name).orElse(value.toString())),
             bad.expected()),
         parameter.choices().isEmpty()
             ? Optional.empty()

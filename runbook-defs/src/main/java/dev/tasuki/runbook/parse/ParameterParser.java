@@ -92,6 +92,13 @@ public final class ParameterParser {
       return Optional.empty();
     }
     checkOf(reader, type.get(), of);
+    if (type.get() == ParameterType.FILE && (preset.isPresent() || !choices.isEmpty())) {
+      file.problems.error(
+          RunbookError.KEY_MISPLACED,
+          reader.keyPlace(preset.isPresent() ? "default" : "choices"),
+          Text.of("parameter.file.preset"));
+      return Optional.empty();
+    }
     // tasuki.yml may give an optional parameter a default; expressions still see an optional.
     if (optional
         && reader
@@ -147,6 +154,10 @@ public final class ParameterParser {
           RunbookError.KEY_MISPLACED,
           reader.keyPlace("of"),
           Text.of("parameter.of-without-list", type.word()));
+    }
+    if (of.filter(ParameterType.FILE::equals).isPresent()) {
+      file.problems.error(
+          RunbookError.VALUE_OUT_OF_BOUNDS, reader.keyPlace("of"), Text.of("parameter.file.list"));
     }
     if (of.filter(ParameterType.LIST::equals).isPresent()) {
       file.problems.error(

@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.runner;
 
 import dev.tasuki.catalogue.script.ReadScript;
+import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.runner.RunnerIdentity;
@@ -48,6 +49,9 @@ public final class RunnerRefusals {
     RunnerRules.PLACE_INPUTS.stream()
         .filter(call.with()::containsKey)
         .forEach(input -> check(input, () -> rules.checkApplies(input)));
+    if (ScriptRules.carriesFiles(call.with())) {
+      check(RunScript.FILES, rules::checkCarriesFiles);
+    }
     if (call.isKnown("host")) {
       check("host", () -> rules.host(call.literal("host")));
     }

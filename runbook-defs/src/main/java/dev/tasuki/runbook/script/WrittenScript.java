@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.script;
 
+import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptCode;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runbook.expression.TemplateText;
@@ -31,7 +32,7 @@ public final class WrittenScript {
                     script,
                     text(with, "interpreter"),
                     text(with, "probe"),
-                    names(with, "env"),
+                    ScriptCode.variables(names(with, "env"), names(with, RunScript.FILES)),
                     names(with, "secrets")));
   }
 

@@ -54,6 +54,7 @@ public final class RunbookTestParser {
   public static Optional<RunbookTest> parse(
       SourceText source, TestedRunbooks runbooks, Problems problems) {
     return YamlReader.read(source, problems)
+        .map(new CaseFiles(source.beside(), problems)::in)
         .flatMap(root -> MappingReader.of(root, Text.of("subject.test"), problems))
         .flatMap(top -> parse(top, runbooks, problems));
   }

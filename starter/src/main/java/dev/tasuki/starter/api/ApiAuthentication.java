@@ -31,8 +31,8 @@ public final class ApiAuthentication {
   /** The only routes that API clients may call. New routes are denied by default. */
   private static final Pattern OF_CLIENTS =
       Pattern.compile(
-          "POST /api/v1/(runs|plans)"
-              + "|GET (/api/v1/(runbooks|runs(/[^/]+(/output(/[^/]+)?)?)?)|/openapi\\.yml)");
+          "POST /api/v1/(runs|plans|files)"
+              + "|GET (/api/v1/(runbooks|runs(/[^/]+(/(output|files)(/[^/]+)?)?)?)|/openapi\\.yml)");
 
   private static final String CODEC = "/api/v1/codec/decode";
 

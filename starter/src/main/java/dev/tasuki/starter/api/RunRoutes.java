@@ -111,7 +111,12 @@ final class RunRoutes {
             ApiAuthentication.personOf(request),
             find(request, id),
             Optional.of(items).filter(it -> folded || !it.equals(ItemSelection.SAMPLES)));
-    return new RunPage(run.view(), run.links(), run.yours(), outputs.of(run).mayExist());
+    return new RunPage(
+        run.view(),
+        run.links(),
+        run.yours(),
+        outputs.of(run).mayExist(),
+        outputs.files(run).mayExist());
   }
 
   /** The ids of the logs of a run's scripts. */

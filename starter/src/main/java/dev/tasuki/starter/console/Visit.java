@@ -36,6 +36,10 @@ public record Visit(
     return query.get("page").isEmpty() ? 1 : RunFilter.page(query.number("page"));
   }
 
+  public Visit posting(FormValues other) {
+    return new Visit(person, words, address, query, other, formToken, banner);
+  }
+
   Visit saying(Banner said) {
     return new Visit(person, words, address, query, form, formToken, Optional.of(said));
   }

@@ -9,11 +9,11 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.api.HttpProblems;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.console.form.FormValues;
+import dev.tasuki.starter.console.form.PostedForm;
+import dev.tasuki.starter.file.Downloads;
 import dev.tasuki.starter.identity.ConsoleSessions;
 import dev.tasuki.starter.identity.SecretComparison;
-import dev.tasuki.starter.text.BodyLimit;
 import dev.tasuki.values.message.ShortText;
-import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpMethod;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -21,7 +21,6 @@ import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MutableHttpResponse;
 import jakarta.inject.Singleton;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -111,7 +110,7 @@ public final class Visits {
     Browser browser = browser(request);
     return signedIn(
         browser,
-        () -> FormValues.parse(new String(BodyLimit.check(body), StandardCharsets.UTF_8)),
+        () -> PostedForm.of(request, body).values(),
         visit -> {
           browser.checkOwnForm();
           if (!SecretComparison.same(visit.form().get("token"), visit.formToken())) {
@@ -212,12 +211,7 @@ public final class Visits {
                       Browser.NOTICE,
                       Browser.packed(ShortText.of(it.notice(), LONGEST_NOTICE)),
                       Duration.ofMinutes(1)));
-      case PageReply.Download it ->
-          HttpResponse.ok(it.content())
-              .contentType(it.type())
-              .header(
-                  HttpHeaders.CONTENT_DISPOSITION,
-                  "attachment; filename=\"" + it.name().replaceAll("[^\\w.-]", "_") + "\"");
+      case PageReply.Download it -> Downloads.of(it.name(), it.type(), it.content());
     };
   }
 }

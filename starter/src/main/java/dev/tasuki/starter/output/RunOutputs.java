@@ -2,7 +2,9 @@ package dev.tasuki.starter.output;
 
 import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.starter.file.RunFiles;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.TemporalRuns;
 import jakarta.inject.Singleton;
@@ -30,7 +32,12 @@ public final class RunOutputs {
     return new RunOutput(payloads.store(), run, temporal.known(reader, run).firstRunId());
   }
 
-  /** The same for a reader who has been given the run's page already. */
+  /** The files of a run, for a reader who has been given its page. */
+  public RunFiles files(RunPage page) {
+    return new RunFiles(new FileStore(payloads.store()), page);
+  }
+
+  /** The output, for a reader who has been given the run's page already. */
   public RunOutput of(RunPage page) {
     return new RunOutput(payloads.store(), page.view().id(), page.view().start().firstRunId());
   }

@@ -8,6 +8,7 @@ import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.starter.file.FileUploads;
 import dev.tasuki.starter.run.listing.SearchableNamespace;
 import dev.tasuki.workflows.run.RunAttributes;
 import dev.tasuki.workflows.run.RunInput;
@@ -27,6 +28,7 @@ public record RunLauncher(
     TemporalRuns temporal,
     SearchableNamespace namespace,
     LostRuns lost,
+    FileUploads uploads,
     RunLinks links,
     Signer signer,
     Clock clock,
@@ -52,6 +54,7 @@ public record RunLauncher(
             clock.instant().truncatedTo(ChronoUnit.MILLIS),
             start.runbook().origin(),
             start.occasion());
+    uploads.handOver(start);
     Signed<StartRecord> signed = signer.sign(record);
     TemporalRuns.Begun started =
         namespace.ask(

@@ -123,7 +123,7 @@ public final class Runs {
    * @throws RunbookException {@code PARAMETER_INVALID}, {@code TEMPORAL_UNREACHABLE}
    */
   public StartAnswer start(RunStart wanted) {
-    return launcher.start(wanted);
+    return launcher.start(withOwnFiles(wanted.accountable(), wanted));
   }
 
   /** As {@link #start(RunStart)}; the run joins the open incident of its target and service. */
@@ -240,6 +240,11 @@ public final class Runs {
    * @throws RunbookException as {@link #start(Person, StartRequest, Optional)}
    */
   public RunStart allowed(Person person, StartRequest request, Optional<String> requestId) {
-    return requests.allowed(person, request, requestId);
+    return withOwnFiles(person, requests.allowed(person, request, requestId));
+  }
+
+  private RunStart withOwnFiles(Person person, RunStart start) {
+    launcher.uploads().check(person, start, run -> mayView(person, run));
+    return start;
   }
 }

@@ -7,6 +7,7 @@ import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
+import dev.tasuki.values.type.FileReference;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,9 @@ public final class ParameterText {
   /** Reads {@code ５分} as {@code 5m}; free text stays as it is. */
   public static String tidy(Parameter parameter, String typed) {
     ParameterType type = itemType(parameter);
-    if (type == ParameterType.STRING || type == ParameterType.TEXT) {
+    if (type == ParameterType.STRING
+        || type == ParameterType.TEXT
+        || FileReference.parse(typed).isPresent()) {
       return typed;
     }
     String narrow = narrow(typed);

@@ -185,6 +185,52 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/ScriptLog" }
         default: { $ref: "#/components/responses/Problem" }
+  /api/v1/runs/{id}/files:
+    parameters:
+      - $ref: "#/components/parameters/Run"
+    get:
+      operationId: listRunFiles
+      summary: The files that a run was given, and those that its scripts have returned
+      parameters:
+        - { name: page, in: query, description: From 1. A page has up to 100 returned files, schema: { type: integer } }
+      responses:
+        "200":
+          description: The parameters, and then the returned files, the newest first. A header names the next page, as in the list of runs
+          content:
+            application/json:
+              schema: { type: array, items: { $ref: "#/components/schemas/RunFile" } }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/runs/{id}/files/{file}:
+    parameters:
+      - $ref: "#/components/parameters/Run"
+      - { name: file, in: path, required: true, description: The id in the list of the run's files, schema: { type: string } }
+    get:
+      operationId: downloadRunFile
+      summary: The content of one of a run's files
+      responses:
+        "200":
+          description: The file, as an attachment
+          content:
+            application/octet-stream:
+              schema: { type: string, format: binary }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/files:
+    post:
+      operationId: uploadFile
+      summary: Uploads a file of up to 5 MiB, for a parameter of type file
+      parameters:
+        - { name: name, in: query, required: true, description: The file's name, schema: { type: string } }
+      requestBody:
+        content:
+          application/octet-stream:
+            schema: { type: string, format: binary }
+      responses:
+        "200":
+          description: Stored. Give the reference as the parameter's value when you start a run
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/UploadAnswer" }
+        default: { $ref: "#/components/responses/Problem" }
   /api/v1/runs/{id}/review:
     parameters:
       - $ref: "#/components/parameters/Run"

@@ -18,6 +18,11 @@
     }
   });
 
+  // The server cuts a very large upload off before it can say why.
+  document.addEventListener('change', ({ target }) => {
+    if (target.dataset.most) target.setCustomValidity(target.files[0]?.size > target.dataset.most ? target.dataset.tooLarge : '');
+  });
+
   // Each rendering gives its forms new click ids, which is no change.
   const content = (region) => region.innerHTML.replace(/name="click" value="[^"]*"/g, '');
   const last = new Map([...document.querySelectorAll('[data-live]')].map((it) => [it.id, content(it)]));

@@ -44,6 +44,7 @@ import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.protocol.api.SwitchesAnswer;
 import dev.tasuki.protocol.api.TakeRequest;
 import dev.tasuki.protocol.api.TemporaryMeasure;
+import dev.tasuki.protocol.api.UploadAnswer;
 import dev.tasuki.protocol.api.failure.FailureList;
 import dev.tasuki.protocol.api.failure.FixAnswer;
 import dev.tasuki.protocol.api.login.LoginIssuer;
@@ -54,6 +55,7 @@ import dev.tasuki.protocol.oncall.OnCallView;
 import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.breaker.Breaker;
+import dev.tasuki.runs.file.RunFile;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.output.ScriptLog;
 import dev.tasuki.runs.signed.Answer;
@@ -128,6 +130,8 @@ final class SchemaNames {
           entry(SessionAnswer.class, "SessionAnswer"),
           entry(SignInLink.class, "SignInLink"),
           entry(ScriptLog.class, "ScriptLog"),
+          entry(RunFile.class, "RunFile"),
+          entry(UploadAnswer.class, "UploadAnswer"),
           entry(RunPage.class, "RunPage"),
           entry(DecisionRequest.class, "DecisionRequest"),
           entry(AnswerRequest.class, "AnswerRequest"),

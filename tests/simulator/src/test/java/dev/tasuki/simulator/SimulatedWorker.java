@@ -12,6 +12,7 @@ import dev.tasuki.activities.dispatch.UnansweredHeartbeat;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.recipient.TaskHandler;
 import dev.tasuki.activities.script.output.ScriptRecorder;
+import dev.tasuki.activities.script.run.ScriptFiles;
 import dev.tasuki.activities.script.run.ScriptPlaces;
 import dev.tasuki.activities.script.run.ScriptServices;
 import dev.tasuki.activities.script.secret.HandedSecrets;
@@ -242,7 +243,8 @@ final class SimulatedWorker {
         .forEach(action -> handlers.add(SimulatedHandlers.of(action, scene, site)));
     ScriptPlaces places = (_, input, _) -> scene.hosts.open(input.host().orElseThrow(), site);
     handlers.addAll(
-        new ScriptServices(RUNNERS.get(site - 1), places, NO_SECRETS, ScriptRecorder.NONE)
+        new ScriptServices(
+                RUNNERS.get(site - 1), places, NO_SECRETS, ScriptRecorder.NONE, ScriptFiles.NONE)
             .handlers(0));
     Trust trust =
         new Trust(

@@ -85,6 +85,12 @@ public final class PodPlace implements ScriptPlace {
   }
 
   @Override
+  public byte[] fetch(Reservation reservation, String output, String path) {
+    PodTicket ticket = PodTicket.of(reservation);
+    return inside(ticket.container()).fetch(ticket.inside(), output, path);
+  }
+
+  @Override
   public boolean stop(Reservation reservation) {
     PodTicket ticket = PodTicket.of(reservation);
     return inside(ticket.container()).stop(ticket.inside());

@@ -112,6 +112,11 @@ final class MachinePlace implements ScriptPlace {
   }
 
   @Override
+  public byte[] fetch(Reservation reservation, String output, String path) {
+    return shell.fetch(reservation, output, path);
+  }
+
+  @Override
   public boolean stop(Reservation reservation) {
     return shell.stop(reservation);
   }

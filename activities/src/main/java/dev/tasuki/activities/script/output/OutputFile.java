@@ -3,6 +3,7 @@ package dev.tasuki.activities.script.output;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.common.collect.Maps;
 import dev.tasuki.activities.script.secret.SecretMask;
 import dev.tasuki.catalogue.answer.CredentialMasking;
 import dev.tasuki.catalogue.answer.Masks;
@@ -66,8 +67,14 @@ public final class OutputFile {
     return hasSecrets(declared) ? possibleSecrets : List.of();
   }
 
+  /** The paths of the file outputs that the script has written, by output. */
+  SortedMap<String, String> paths() {
+    return Maps.filterKeys(texts, name -> declared.containsKey(name) && isFile(declared.get(name)));
+  }
+
   /**
-   * The declared outputs with their types, or else all outputs as strings.
+   * The declared outputs with their types, or else all outputs as strings. It leaves files to the
+   * caller, who has their {@link #paths}.
    *
    * @param handOn stores a secret, and returns its reference
    */
@@ -82,11 +89,11 @@ public final class OutputFile {
     declared.forEach(
         (name, output) -> {
           String text = texts.get(name);
-          if (text != null) {
+          if (text != null && !isFile(output)) {
             values.put(
                 name,
                 isSecret(output) ? reference(name, text, handOn) : typed(name, text, output, mask));
-          } else if (!output.optional()) {
+          } else if (text == null && !output.optional()) {
             throw invalid(Text.of("script-output.missing", name));
           }
         });
@@ -190,6 +197,10 @@ public final class OutputFile {
     return Masks.overField(rest).equals(rest)
         ? rest
         : Masks.over(rest, _ -> CredentialMasking.MARK);
+  }
+
+  private static boolean isFile(DeclaredOutput output) {
+    return output.type() == DeclaredOutput.Type.FILE;
   }
 
   private static boolean isSecret(DeclaredOutput output) {

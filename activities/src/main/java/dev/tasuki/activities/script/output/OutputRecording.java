@@ -92,6 +92,16 @@ public final class OutputRecording implements AutoCloseable {
     return file.orElseThrow().values(mask, handOn);
   }
 
+  /** The paths of the file outputs, by output, which {@link #outputs} leaves out. */
+  public SortedMap<String, String> filePaths() {
+    return file.orElseThrow().paths();
+  }
+
+  /** The secrets that the script got or has created. */
+  public SecretMask secrets() {
+    return mask;
+  }
+
   /**
    * The fields of the step's result that differ from what the script wrote, after {@link #finish}.
    */

@@ -10,7 +10,11 @@ import java.util.List;
 
 /** What a worker needs to run scripts. */
 public record ScriptServices(
-    RunnerAccess access, ScriptPlaces places, ScriptSecrets secrets, ScriptRecorder recorder) {
+    RunnerAccess access,
+    ScriptPlaces places,
+    ScriptSecrets secrets,
+    ScriptRecorder recorder,
+    ScriptFiles files) {
   /** The handlers of {@code script.read} and {@code script.run}. */
   public List<ActionHandler<?, ?>> handlers() {
     return handlers(ScriptSlots.WATCHERS);

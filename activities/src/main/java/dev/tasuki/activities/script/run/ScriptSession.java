@@ -1,11 +1,15 @@
 package dev.tasuki.activities.script.run;
 
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import dev.tasuki.activities.script.CarriedFile;
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.Reservation;
 import dev.tasuki.activities.script.ScriptLaunch;
 import dev.tasuki.activities.script.ScriptPlace;
 import dev.tasuki.activities.script.ScriptState;
 import dev.tasuki.activities.script.output.OutputRecording;
+import dev.tasuki.activities.script.secret.SecretMask;
 import dev.tasuki.activities.script.secret.StepSecrets;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.answer.CredentialMasking;
@@ -25,6 +29,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The script of one step at its place, for the length of one activity. */
@@ -61,11 +66,40 @@ final class ScriptSession implements AutoCloseable {
     checkEncodable(input.env());
     services.secrets().check(input.secrets(), grant.runner(), attempt);
     services.recorder().check(input.declaredOutputs());
+    var _ = files();
+  }
+
+  private Map<String, CarriedFile> files() {
+    Map<String, CarriedFile> files = services.files().of(input, attempt);
+    checkEncodable(Maps.transformValues(files, file -> file.reference().name()));
+    return files;
+  }
+
+  /** Fetches a file that the script has named as an output, and returns its reference. */
+  String keepFile(ScriptHandle handle, String output, String path, SecretMask secrets) {
+    return services
+        .files()
+        .carrying(
+            attempt,
+            () -> {
+              byte[] content = place.fetch(handle.reservation(), output, path);
+              // Masking would alter the file.
+              if (secrets.isIn(path) || secrets.isIn(new String(content, charset()))) {
+                throw new RunbookException(
+                    RunbookError.TARGET_INVALID, Text.of("script-output.file-secret", output));
+              }
+              return services.files().keep(attempt, handle.place(), output, path, content);
+            })
+        .written();
+  }
+
+  private Charset charset() {
+    return grant.runner().place().charset();
   }
 
   /** The host would get a question mark in place of the character, which nobody has approved. */
   private void checkEncodable(Map<String, String> texts) {
-    Charset encoding = grant.runner().place().charset();
+    Charset encoding = charset();
     texts.forEach(
         (name, text) -> {
           if (!encoding.equals(StandardCharsets.UTF_8) && !encoding.newEncoder().canEncode(text)) {
@@ -101,11 +135,28 @@ final class ScriptSession implements AutoCloseable {
     }
     StepSecrets secrets = secrets();
     Stream.of(Map.of("script", text), input.env(), secrets.values()).forEach(this::checkEncodable);
+    Map<String, CarriedFile> files = files();
+    Map<String, String> variables = new LinkedHashMap<>(input.env());
+    // The variable of an optional file that was not given is empty.
+    Sets.difference(input.files().keySet(), files.keySet())
+        .forEach(name -> variables.put(name, ""));
     ScriptLaunch launch =
-        new ScriptLaunch(interpreter, text, input.env(), secrets.values(), timeLimit.plus(GRACE));
+        new ScriptLaunch(
+            interpreter,
+            text,
+            variables,
+            secrets.values(),
+            timeLimit.plus(GRACE),
+            files,
+            input.returnsFiles());
     // The recording notes which secrets the script begins with, since it may rotate them.
     recording(handle, secrets).close();
-    place.start(handle.reservation(), launch, attempt::fence);
+    Supplier<ScriptHandle> start =
+        () -> {
+          place.start(handle.reservation(), launch, attempt::fence);
+          return handle;
+        };
+    var _ = files.isEmpty() ? start.get() : services.files().carrying(attempt, start);
   }
 
   ScriptWatch watch(ScriptHandle handle) {
@@ -158,7 +209,7 @@ final class ScriptSession implements AutoCloseable {
         .recorder()
         .open(
             attempt, handle.reservation().name(), handle.place(), secrets, input.declaredOutputs())
-        .decoding(grant.runner().place().charset());
+        .decoding(charset());
   }
 
   @Override

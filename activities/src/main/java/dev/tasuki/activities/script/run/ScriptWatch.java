@@ -145,6 +145,11 @@ final class ScriptWatch implements AutoCloseable {
   ExecutionReport result(long exitCode, RecordedOutput output) {
     try {
       SortedMap<String, Object> outputs = recording.outputs();
+      recording
+          .filePaths()
+          .forEach(
+              (name, path) ->
+                  outputs.put(name, session.keepFile(handle, name, path, recording.secrets())));
       ScriptResult result =
           new ScriptResult(
               exitCode,

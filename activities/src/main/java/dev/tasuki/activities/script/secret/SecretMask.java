@@ -62,6 +62,10 @@ public final class SecretMask {
     return forms.stream().mapToInt(String::length).max().orElse(0);
   }
 
+  public boolean isIn(String text) {
+    return forms.stream().anyMatch(text::contains);
+  }
+
   public String over(String text) {
     return over(text, Masks.MARK);
   }

@@ -65,6 +65,15 @@ final class ShellAnswer {
     return values(key).stream().findFirst();
   }
 
+  /** The Base64 after a key; empty if there is none. */
+  byte[] bytes(String key) {
+    try {
+      return chunks(key).stream().findFirst().map(OutputChunk::bytes).orElse(new byte[0]);
+    } catch (IllegalArgumentException e) {
+      throw garbled();
+    }
+  }
+
   ScriptObservation observation(Charset encoding) {
     try {
       ScriptState state = state(encoding);
@@ -93,8 +102,7 @@ final class ShellAnswer {
   }
 
   private ScriptState ended(Charset encoding) {
-    byte[] outputs =
-        chunks("outputs").stream().findFirst().map(OutputChunk::bytes).orElse(new byte[0]);
+    byte[] outputs = bytes("outputs");
     int kept = Math.min(outputs.length, ShellLimits.OUTPUTS_BYTES);
     return new ScriptState.Ended(
         Integer.parseInt(value("code").orElse("")),

@@ -13,6 +13,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.FileReference;
 import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.List;
@@ -21,8 +22,8 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 
 /**
- * Runs scripts through a {@link RemoteShell}. Each method is one request, and all state is at the
- * place: {@code folders.sh} describes it.
+ * Runs scripts through a {@link RemoteShell}. Apart from files, each method is one request. All
+ * state is at the place: {@code folders.sh} describes it.
  */
 public final class ShellPlace implements ScriptPlace {
   private static final Duration REQUEST_TIME = Duration.ofSeconds(30);
@@ -33,6 +34,7 @@ public final class ShellPlace implements ScriptPlace {
   private final Optional<String> stateDirectory;
   private final ShellLimits limits;
   private final ShellRequests requests;
+  private final FileTransfers transfers;
   private final Charset encoding;
 
   public ShellPlace(
@@ -60,6 +62,7 @@ public final class ShellPlace implements ScriptPlace {
     this.stateDirectory = stateDirectory;
     this.limits = limits;
     this.requests = new ShellRequests(stateDirectory, limits, encoding);
+    this.transfers = new FileTransfers(requests, request -> ask(request, Duration.ZERO));
   }
 
   @Override
@@ -83,6 +86,7 @@ public final class ShellPlace implements ScriptPlace {
 
   @Override
   public void start(Reservation reservation, ScriptLaunch script, Runnable fence) {
+    script.files().forEach((variable, file) -> transfers.send(reservation, variable, file));
     ShellResult result = shell.run(requests.start(reservation, script), REQUEST_TIME, fence);
     // A shell's errors may quote this request, with its secrets, so they are not passed on.
     Optional<ShellAnswer> answer = ShellAnswer.of(result);
@@ -103,6 +107,11 @@ public final class ShellPlace implements ScriptPlace {
       rethrowUnlessGone(e);
       return new ScriptObservation(new ScriptState.Lost(e.text()));
     }
+  }
+
+  @Override
+  public byte[] fetch(Reservation reservation, String output, String path) {
+    return transfers.fetch(reservation, output, path);
   }
 
   @Override
@@ -175,6 +184,13 @@ public final class ShellPlace implements ScriptPlace {
     return switch (words.getFirst()) {
       case "tool" -> Text.of("shell.tool-missing", detail(words.getLast()));
       case "interpreter" -> Text.of("shell.interpreter-missing", detail(words.getLast()));
+      case "file-unwritten" -> Text.of("shell.file.unwritten", detail(words.getLast()));
+      case "file-differs" -> Text.of("shell.file.differs", detail(words.getLast()));
+      case "file-missing" -> Text.of("shell.file.missing", detail(words.getLast()));
+      case "file-unreadable" -> Text.of("shell.file.unreadable", detail(words.getLast()));
+      case "file-uncopied" -> Text.of("shell.file.uncopied", detail(words.getLast()));
+      case "file-large" ->
+          Text.of("shell.file.large", detail(words.getLast()), FileReference.MOST_MIB);
       default -> Text.of("shell.no-directory", stateDirectory.orElse("/var/tmp, /tmp, /dev/shm"));
     };
   }

@@ -9,8 +9,10 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.FileReference;
 import java.nio.charset.Charset;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,6 +33,7 @@ final class ShellRequests {
   private static final String FOLDERS = functions("folders.sh");
   private static final String OBSERVE = functions("observe.sh");
   private static final String SUPERVISOR = functions("supervisor.sh");
+  private static final String FILES = functions("files.sh");
   private static final String LAUNCH = functions("launch.sh");
 
   private final Optional<String> stateDirectory;
@@ -79,6 +82,38 @@ final class ShellRequests {
             .set("_wait", wait));
   }
 
+  /** With the last piece, the place compares the file with its digest. */
+  byte[] receivePiece(
+      Reservation reservation,
+      String variable,
+      FileReference file,
+      int number,
+      byte[] piece,
+      boolean last) {
+    return request(
+        "receive_piece",
+        aboutPiece(reservation, number)
+            .set("_variable", checked(VARIABLE, variable))
+            .set("_name", file.name())
+            .set("_digest", last ? file.digest().substring("sha256:".length()) : "")
+            .set("_data", Base64.getEncoder().encodeToString(piece)));
+  }
+
+  byte[] sendPiece(Reservation reservation, String output, String path, int number) {
+    return request(
+        "send_piece",
+        aboutPiece(reservation, number)
+            .set("_output", checked(VARIABLE, output))
+            .set("_path", withoutNul(output, path))
+            .set("_most", FileReference.MOST_BYTES));
+  }
+
+  private ShellProgram aboutPiece(Reservation reservation, int number) {
+    return about(reservation, FILES)
+        .set("_piece", FileTransfers.PIECE_BYTES)
+        .set("_number", number);
+  }
+
   byte[] stop(Reservation reservation) {
     return request("stop", about(reservation, PROCESSES, OBSERVE));
   }
@@ -90,6 +125,18 @@ final class ShellRequests {
   /** The script's variables are set last, so that they affect nothing but the script. */
   private static String launch(ScriptLaunch script) {
     ShellProgram launch = new ShellProgram(PROCESSES, LAUNCH).add("prepare \"$@\"");
+    if (script.returnsFiles()) {
+      launch.add("mkdir \"$1/files\"; export TASUKI_FILES=\"$1/files\"");
+    }
+    script
+        .files()
+        .forEach(
+            (name, file) ->
+                launch.add(
+                    "export %s=\"$1\"%s"
+                        .formatted(
+                            checked(VARIABLE, name),
+                            quote("/given/" + name + "/" + file.reference().name()))));
     script.variables().forEach((name, value) -> launch.add(export(name, value)));
     script.secrets().forEach((name, value) -> launch.add(export(name, value)));
     String interpreter =

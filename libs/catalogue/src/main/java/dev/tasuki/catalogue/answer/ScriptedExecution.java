@@ -4,13 +4,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.catalogue.script.DeclaredOutput;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.FileReference;
 import java.util.Optional;
 
 /** A test's answer for a script, as the worker would give it. */
 final class ScriptedExecution {
   private ScriptedExecution() {}
 
-  /** Gives each secret output a reference, since a run never sees a secret's value. */
+  /**
+   * Gives each secret output a reference, since a run never sees a secret's value. A file's bare
+   * name stands for an empty file.
+   */
   static void adapt(ObjectNode answer, JsonNode call) {
     call.path("outputs")
         .forEachEntry(
@@ -19,6 +23,12 @@ final class ScriptedExecution {
               if (type.asText().equals(DeclaredOutput.Type.SECRET.word())
                   && !outputs.path(name).asText().startsWith("secret:")) {
                 outputs.put(name, "secret:run/" + name);
+              }
+              JsonNode given = outputs.path(name);
+              if (type.asText().endsWith(DeclaredOutput.Type.FILE.word())
+                  && given.isTextual()
+                  && FileReference.parse(given.asText()).isEmpty()) {
+                outputs.put(name, FileReference.of(given.asText(), new byte[0]).written());
               }
             });
   }

@@ -31,7 +31,10 @@ public record DeclaredOutput(Type type, boolean optional) {
     LINES,
     JSON,
     /** The result holds a reference in place of the value. */
-    SECRET;
+    SECRET,
+
+    /** The script writes a file's path, and the result holds the file's reference. */
+    FILE;
 
     public String word() {
       return name().toLowerCase(Locale.ROOT);
@@ -61,7 +64,7 @@ public record DeclaredOutput(Type type, boolean optional) {
     String word = text.strip();
     try {
       return switch (type) {
-        case STRING, SECRET -> Optional.of(text);
+        case STRING, SECRET, FILE -> Optional.of(text);
         case INT -> Optional.of(Long.parseLong(word));
         case NUMBER ->
             Optional.of(new BigDecimal(word).doubleValue())
@@ -88,7 +91,7 @@ public record DeclaredOutput(Type type, boolean optional) {
   ValueType valueType() {
     ValueType value =
         switch (type) {
-          case STRING -> new ValueType.Text();
+          case STRING, FILE -> new ValueType.Text();
           case INT -> new ValueType.Int();
           case NUMBER -> new ValueType.Real();
           case BOOL -> new ValueType.Bool();

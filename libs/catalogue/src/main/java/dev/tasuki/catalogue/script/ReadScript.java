@@ -41,12 +41,14 @@ public final class ReadScript {
       @SameAs(RunScript.Input.class) String script,
       @SameAs(RunScript.Input.class) Map<String, String> env,
       @SameAs(RunScript.Input.class) Map<String, String> secrets,
+      @SameAs(RunScript.Input.class) Map<String, String> files,
       @SameAs(RunScript.Input.class) Map<String, String> outputs,
       @SameAs(RunScript.Input.class) List<Long> exitCodes)
       implements ScriptInput {
     public Input {
       env = Collections.unmodifiableSortedMap(new TreeMap<>(env));
       secrets = Collections.unmodifiableSortedMap(new TreeMap<>(secrets));
+      files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
       outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
       exitCodes = List.copyOf(exitCodes);
     }

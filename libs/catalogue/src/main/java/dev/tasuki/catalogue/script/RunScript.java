@@ -25,6 +25,9 @@ public final class RunScript {
   /** The most characters of a script or a probe. */
   public static final int LONGEST = 65_536;
 
+  /** The input that gives a script files. */
+  public static final String FILES = "files";
+
   /** Approval fact: where the script runs. */
   public static final String PLACE = "place";
 
@@ -117,7 +120,14 @@ public final class RunScript {
           Map<String, String> secrets,
       @Describe(
               value =
-                  "The type of each output: `string`, `int`, `number`, `bool`, `lines`, `json` or `secret`, after `optional` if it may be absent.",
+                  "Environment variables that hold the paths of files. Each value is a parameter or an output of type `file`.",
+              example = "{ CSV: \"${params.orders}\" }")
+          @Preset("{}")
+          @Bounds(max = "10")
+          Map<String, String> files,
+      @Describe(
+              value =
+                  "The type of each output: `string`, `int`, `number`, `bool`, `lines`, `json`, `secret` or `file`, after `optional` if it may be absent.",
               example = "{ percent: int }")
           @Constant
           @Preset("{}")
@@ -139,6 +149,7 @@ public final class RunScript {
     public Input {
       env = Collections.unmodifiableSortedMap(new TreeMap<>(env));
       secrets = Collections.unmodifiableSortedMap(new TreeMap<>(secrets));
+      files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
       outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
       exitCodes = List.copyOf(exitCodes);
     }

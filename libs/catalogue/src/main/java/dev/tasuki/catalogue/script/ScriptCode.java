@@ -1,13 +1,15 @@
 package dev.tasuki.catalogue.script;
 
 import dev.tasuki.values.json.Json;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Everything that decides what code a step runs. The values of variables are not part of it.
  *
- * @param variables the names under {@code env}
+ * @param variables see {@link #variables(Collection, Collection)}
  * @param secrets the names under {@code secrets}
  */
 public record ScriptCode(
@@ -19,6 +21,14 @@ public record ScriptCode(
   public ScriptCode {
     variables = variables.stream().sorted().toList();
     secrets = secrets.stream().sorted().toList();
+  }
+
+  /**
+   * The names under {@code env} and {@code files}. The latter are marked, so that a script that was
+   * allowed for a file cannot be given any path instead.
+   */
+  public static List<String> variables(Collection<String> env, Collection<String> files) {
+    return Stream.concat(env.stream(), files.stream().map("file:"::concat)).toList();
   }
 
   /** Operators list this digest in {@code tasuki.yml}, so its formula must never change. */

@@ -1,9 +1,11 @@
 package dev.tasuki.catalogue.script;
 
+import dev.tasuki.values.type.FileReference;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The inputs of {@code script.read} and {@code script.run}. {@link RunScript.Input} describes them.
@@ -31,6 +33,8 @@ public sealed interface ScriptInput permits ReadScript.Input, RunScript.Input {
 
   Map<String, String> secrets();
 
+  Map<String, String> files();
+
   Map<String, String> outputs();
 
   List<Long> exitCodes();
@@ -42,8 +46,21 @@ public sealed interface ScriptInput permits ReadScript.Input, RunScript.Input {
         script(),
         interpreter(),
         probe(),
-        List.copyOf(env().keySet()),
+        ScriptCode.variables(env().keySet(), files().keySet()),
         List.copyOf(secrets().keySet()));
+  }
+
+  /** The files by variable, without the optional ones that were not given. */
+  default SortedMap<String, FileReference> givenFiles() {
+    SortedMap<String, FileReference> given = new TreeMap<>();
+    files()
+        .forEach((name, value) -> FileReference.parse(value).ifPresent(it -> given.put(name, it)));
+    return given;
+  }
+
+  default boolean returnsFiles() {
+    return declaredOutputs().values().stream()
+        .anyMatch(output -> output.type() == DeclaredOutput.Type.FILE);
   }
 
   /** The declared outputs by name; empty if the step declares none. */

@@ -2,10 +2,12 @@ package dev.tasuki.catalogue.script;
 
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.FileReference;
 import dev.tasuki.values.type.VisibleText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,11 +52,21 @@ public final class ScriptRules {
     Map<String, Object> env = entries(with, "env");
     env.forEach(rules::variable);
     entries(with, "secrets").keySet().forEach(name -> rules.secret(name, env.keySet()));
+    Set<String> taken = new HashSet<>(env.keySet());
+    taken.addAll(entries(with, "secrets").keySet());
+    entries(with, RunScript.FILES).forEach((name, value) -> rules.file(name, value, taken));
     entries(with, "outputs").forEach(rules::output);
     if (with.get("exitCodes") instanceof List<?> codes) {
       codes.forEach(rules::exitCode);
     }
     return List.copyOf(rules.found);
+  }
+
+  /** Whether inputs, as they are written or as they run, give or declare a file. */
+  public static boolean carriesFiles(Map<String, ?> with) {
+    return !entries(with, RunScript.FILES).isEmpty()
+        || DeclaredOutput.allOf(entries(with, "outputs")).values().stream()
+            .anyMatch(output -> output.type() == DeclaredOutput.Type.FILE);
   }
 
   /** Whether two values of an input name the same variables. An absent input names none. */
@@ -84,6 +96,16 @@ public final class ScriptRules {
     VariableNames.refusal(name).ifPresent(why -> add(why, "secrets", name));
     if (variables.contains(name)) {
       add(Text.of("script-step.variable.twice", shown(name)), "secrets", name);
+    }
+  }
+
+  private void file(String name, Object value, Set<String> taken) {
+    VariableNames.refusal(name).ifPresent(why -> add(why, RunScript.FILES, name));
+    String text = value.toString();
+    if (taken.contains(name)) {
+      add(Text.of("script-step.files.twice", shown(name)), RunScript.FILES, name);
+    } else if (!text.isEmpty() && !text.contains("${") && FileReference.parse(text).isEmpty()) {
+      add(Text.of("script-step.files.no-file", shown(name), shown(text)), RunScript.FILES, name);
     }
   }
 

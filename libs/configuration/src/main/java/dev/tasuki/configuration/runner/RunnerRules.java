@@ -192,6 +192,13 @@ public record RunnerRules(Runner runner) {
     }
   }
 
+  /** Run Command carries about 17 KB in each command, and keeps what it is sent. */
+  public void checkCarriesFiles() {
+    if (runner.place() instanceof SsmRunner) {
+      throw refused(Text.of("runner.carries-no-files", runner.name()));
+    }
+  }
+
   /** Checks that the script with this digest may run although nobody has approved it. */
   public void checkUngated(String digest) {
     if (!runner.trustsAuthors() && !runner.ungated().contains(digest)) {

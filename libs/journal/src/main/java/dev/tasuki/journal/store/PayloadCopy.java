@@ -1,5 +1,6 @@
 package dev.tasuki.journal.store;
 
+import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.runs.payload.PayloadStore;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -18,14 +19,15 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 /**
- * Copies a folder's payloads, and the revisions of pauses and freezes, to a bucket. It changes
- * nothing in the folder, and can be repeated, also while workers and starters run.
+ * Copies a folder's payloads, the revisions of pauses and freezes, and whose its files are, to a
+ * bucket. It changes nothing in the folder, and can be repeated, also while workers and starters
+ * run.
  */
 public final class PayloadCopy {
   /** Each holds a payload of up to 16 MiB in the heap of the command line. */
   private static final int AT_ONCE = 3;
 
-  private static final String SWITCHES = "switches";
+  private static final List<String> BY_NAME = List.of("switches", FileStore.FOLDER);
   private static final String NAMES = "[0-9a-f]{64}|[0-9]{1,9}";
 
   /**
@@ -59,8 +61,10 @@ public final class PayloadCopy {
       throw new NoSuchFileException(folder.toString());
     }
     List<String> parts = new ArrayList<>(names(folder, "[0-9a-f]{2}"));
-    if (!Files.notExists(folder.resolve(SWITCHES))) {
-      names(folder.resolve(SWITCHES), "\\w+").forEach(one -> parts.add(SWITCHES + "/" + one));
+    for (String named : BY_NAME) {
+      if (!Files.notExists(folder.resolve(named))) {
+        names(folder.resolve(named), "\\w+").forEach(one -> parts.add(named + "/" + one));
+      }
     }
     ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
     try {
@@ -92,7 +96,8 @@ public final class PayloadCopy {
     for (String name : names.stream().filter(one -> !there.contains(one)).toList()) {
       Path file = folder.resolve(part).resolve(name);
       byte[] content = Files.readAllBytes(file);
-      if (part.startsWith(SWITCHES) || PayloadStore.digestOf(content).endsWith(":" + name)) {
+      if (BY_NAME.stream().anyMatch(part::startsWith)
+          || PayloadStore.digestOf(content).endsWith(":" + name)) {
         bucket.writePatiently(part + "/" + name, content);
         copied++;
       } else {

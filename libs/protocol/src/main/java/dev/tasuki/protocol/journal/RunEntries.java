@@ -2,6 +2,7 @@ package dev.tasuki.protocol.journal;
 
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.RunReference;
+import dev.tasuki.runs.file.RunFile;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.DecisionRecord;
@@ -14,6 +15,7 @@ import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.runs.view.parts.StoredEvidence;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +100,15 @@ public record RunEntries(
         "",
         sealed.title(),
         Map.of(SEALED, sealed.digest()));
+  }
+
+  /** Puts a file that a run was given, or has returned, into the run's evidence bundle. */
+  public static JournalEntry file(
+      RunFile file, String run, String runbook, String target, Instant now) {
+    String title = Text.of("attachment.evidence", file.name(), file.origin()).english();
+    return JournalEntry.of("evidence", now, "", title, Map.of(SEALED, file.digest()))
+        .about(run, runbook, target, file.step())
+        .once(file.id() + file.digest());
   }
 
   /**

@@ -88,6 +88,7 @@ final class Bundles {
       List.of(
           "api",
           "applications",
+          "attachments",
           "values",
           "aws-causes",
           "aws-side",

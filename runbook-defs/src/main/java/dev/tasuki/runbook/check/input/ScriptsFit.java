@@ -75,7 +75,7 @@ public final class ScriptsFit implements Rule {
       subject.error(RunbookError.INPUT_INVALID, place.apply(violation.path()), violation.message());
     }
     WrittenScript.of(step.action(), with).ifPresent(code -> lineEnds(subject, code, place));
-    for (String input : List.of("env", "secrets")) {
+    for (String input : List.of("env", "secrets", RunScript.FILES)) {
       if (with.get(input) instanceof String text && ValueParser.isTemplate(text)) {
         subject.error(
             RunbookError.TEMPLATE_INVALID,

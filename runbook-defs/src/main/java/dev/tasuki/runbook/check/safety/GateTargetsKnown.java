@@ -2,6 +2,7 @@ package dev.tasuki.runbook.check.safety;
 
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
@@ -13,8 +14,8 @@ import dev.tasuki.values.message.Text;
 import java.util.Optional;
 
 /**
- * What names the target of a change is known when its gate opens; from {@code dangerous} up, every
- * input is.
+ * What names the target of a change is known when its gate opens, and so are the files of a script;
+ * from {@code dangerous} up, every input is.
  */
 public final class GateTargetsKnown implements Rule {
   @Override
@@ -45,7 +46,9 @@ public final class GateTargetsKnown implements Rule {
     boolean all = subject.risks(action, Risk.DANGEROUS);
     for (ContractSchema.Input input : schema.inputs()) {
       Optional<Object> value = Optional.ofNullable(action.with().get(input.name()));
-      if (value.isPresent() && (input.target() || (all && !isScriptSecret(action, input)))) {
+      boolean files = ScriptRules.applyTo(action.action()) && input.name().equals(RunScript.FILES);
+      if (value.isPresent()
+          && (input.target() || files || (all && !isScriptSecret(action, input)))) {
         Dependence.onSteps(subject.program(), value.get(), node, gate)
             .ifPresent(
                 step ->
@@ -56,7 +59,7 @@ public final class GateTargetsKnown implements Rule {
                             "gate.too-early",
                             input.target()
                                 ? Text.of("subject.target")
-                                : Text.of("gate.early.input"),
+                                : files ? Text.of("gate.early.files") : Text.of("gate.early.input"),
                             input.name(),
                             step.step().name(),
                             gate.step().name()),

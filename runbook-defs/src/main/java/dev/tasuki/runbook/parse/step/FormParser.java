@@ -1,7 +1,9 @@
 package dev.tasuki.runbook.parse.step;
 
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.FormField;
 import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.parse.FileContext;
 import dev.tasuki.runbook.parse.NameRules;
@@ -50,6 +52,12 @@ final class FormParser {
                 reader,
                 preset.isPresent() ? Optional.empty() : reader.find("default"),
                 choices.isPresent() ? List.of() : reader.list("choices"));
+    if (parameter.filter(read -> read.type() == ParameterType.FILE).isPresent()) {
+      file.problems.error(
+          RunbookError.VALUE_OUT_OF_BOUNDS,
+          reader.keyPlace("type"),
+          Text.of("parameter.file.in-form"));
+    }
     return parameter.map(read -> new FormField(read, preset, choices));
   }
 

@@ -167,6 +167,7 @@ final class RunPageRoutes {
             standing.mayStartFrom(visit.person(), run),
             FindingCard.of(run, visit.words().language()),
             charts(run, visit.words().language()),
+            Reading.of(visit.words(), () -> outputs.files(page).page(1, RunFileRoutes.BESIDE_RUN)),
             pauses(visit, run),
             Reading.of(
                 visit.words(),

@@ -14,6 +14,7 @@ import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.runs.view.run.RunCard.Source;
 import dev.tasuki.starter.console.Reading;
 import dev.tasuki.starter.console.form.ActionForm;
+import dev.tasuki.starter.file.RunFiles;
 import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,7 @@ public record RunScreen(
     boolean offersStanding,
     Optional<FindingCard> card,
     List<SeriesChart> charts,
+    Reading<RunFiles.Page> files,
     List<Pause> pauses,
     Reading<OutputScreen> output) {
 

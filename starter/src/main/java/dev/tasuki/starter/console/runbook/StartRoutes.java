@@ -24,10 +24,12 @@ import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.form.ActionForm;
+import dev.tasuki.starter.console.form.FileInputs;
 import dev.tasuki.starter.console.form.FormValues;
 import dev.tasuki.starter.console.form.Input;
 import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.console.form.ParameterInputs;
+import dev.tasuki.starter.file.FileUploads;
 import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
@@ -65,6 +67,7 @@ final class StartRoutes {
   private final RunbookTitles titles;
   private final Runs runs;
   private final TemporalRuns temporal;
+  private final FileUploads uploads;
 
   StartRoutes(
       TasukiConfiguration configuration,
@@ -72,12 +75,14 @@ final class StartRoutes {
       Runbooks runbooks,
       RunbookTitles titles,
       Runs runs,
+      FileUploads uploads,
       TemporalRuns temporal) {
     this.configuration = configuration;
     this.visits = visits;
     this.runbooks = runbooks;
     this.titles = titles;
     this.runs = runs;
+    this.uploads = uploads;
     this.temporal = temporal;
   }
 
@@ -90,12 +95,13 @@ final class StartRoutes {
   @Consumes(MediaType.ALL)
   @Offers({UserCommand.PLAN, UserCommand.START})
   HttpResponse<?> act(HttpRequest<?> request, String id, @Body byte[] body) {
+    FileInputs files = new FileInputs(uploads, request, body);
     return visits.act(
         request,
         body,
         visit ->
             switch (visit.form().order()) {
-              case "plan" -> plan(visit, id);
+              case "plan" -> plan(files.store(visit), id);
               case "edit" -> form(visit, id, typed(visit, id));
               case "start" -> start(visit, id);
               default -> throw visit.form().wrong("do");
@@ -103,7 +109,7 @@ final class StartRoutes {
         visit ->
             visit.form().order().equals("start")
                 ? plan(visit, id)
-                : form(visit, id, typed(visit, id)));
+                : form(files.withStored(visit), id, typed(visit, id)));
   }
 
   private PageReply form(Visit visit, String id, StartRequest given) {
@@ -120,9 +126,12 @@ final class StartRoutes {
             .primary()
             .asking(runbook.target() == TargetKind.NONE ? List.of() : List.of(target))
             .asking(
-                ParameterInputs.of(
-                    runbook.parameters().stream().map(startable::onAnyTarget).toList(),
-                    startable.renamed(given.parameters()),
+                FileInputs.among(
+                    ParameterInputs.of(
+                        runbook.parameters().stream().map(startable::onAnyTarget).toList(),
+                        startable.renamed(given.parameters()),
+                        words),
+                    runbook.parameters(),
                     words))
             .asking(
                 Input.radio(

@@ -40,10 +40,16 @@ final class ParameterFields {
             .or(parameter::defaultValue)
             .map(value -> ParameterText.texts(parameter, value))
             .orElse(List.of());
+    if (parameter.type() == ParameterType.FILE && initial.isEmpty()) {
+      return Block.Context.of(visit.text("dialog.parameter.file", parameter.name()));
+    }
     boolean picked = !parameter.choices().isEmpty() || parameter.type() == ParameterType.TIMESTAMP;
     return Block.Input.of(
             idOf(parameter.name()), parameter.name(), element(visit, parameter, initial, onCluster))
-        .withHint(ParameterText.hint(parameter, picked, visit.language()))
+        .withHint(
+            parameter.asksForFile()
+                ? visit.text("dialog.parameter.file.hint")
+                : ParameterText.hint(parameter, picked, visit.language()))
         .optionalIf(!parameter.required());
   }
 
@@ -126,6 +132,7 @@ final class ParameterFields {
           GROUP,
           RUNBOOK,
           SECRET,
+          FILE,
           ATTACHMENT ->
           InputElement.line(text);
     };

@@ -7,6 +7,7 @@ import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.slack.blockkit.Block;
@@ -116,6 +117,9 @@ record StartForm(RunService service, LoadedChoices choices) {
     Map<String, Object> values = ParameterValues.renamed(runbook.parameters(), given.parameters());
     for (Parameter parameter : fields(visit, runbook.id())) {
       Optional<Object> value = Optional.ofNullable(values.get(parameter.name()));
+      if (parameter.type() == ParameterType.FILE && parameter.required() && value.isEmpty()) {
+        throw Declined.usage("dialog.start.needs-file", runbook.id(), parameter.name());
+      }
       blocks.add(
           ParameterFields.of(visit, parameter, value, runbook.target() == TargetKind.CLUSTER));
     }

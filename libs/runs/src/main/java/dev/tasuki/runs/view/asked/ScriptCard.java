@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.FileReference;
 import dev.tasuki.values.type.VisibleText;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -44,7 +45,11 @@ public record ScriptCard(String title, List<Listing> listings) {
   static SortedMap<String, Object> otherInputs(String action, Map<String, Object> input) {
     SortedMap<String, Object> other = new TreeMap<>(input);
     if (ScriptRules.applyTo(action)) {
-      other.keySet().removeIf(name -> CODE.contains(name) || VARIABLES.contains(name));
+      other
+          .keySet()
+          .removeIf(
+              name ->
+                  CODE.contains(name) || VARIABLES.contains(name) || name.equals(RunScript.FILES));
     }
     return other;
   }
@@ -164,7 +169,17 @@ public record ScriptCard(String title, List<Listing> listings) {
             });
       }
     }
+    if (step.input().get(RunScript.FILES) instanceof Map<?, ?> files) {
+      files.forEach((name, value) -> lines.add(name + "=" + file(value, language)));
+    }
     return lines;
+  }
+
+  private static String file(Object value, Locale language) {
+    return FileReference.parse(value)
+        .map(file -> Text.of("asked.script.file", file.inWords()).in(language))
+        .or(() -> pending(value, language))
+        .orElse(Json.write(value.toString()));
   }
 
   private static Optional<String> pending(Object value, Locale language) {

@@ -1,0 +1,105 @@
+package dev.tasuki.activities.script.run;
+
+import dev.tasuki.activities.script.CarriedFile;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.catalogue.script.ScriptInput;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.RunEntries;
+import dev.tasuki.runs.file.FileHolder;
+import dev.tasuki.runs.file.FileStore;
+import dev.tasuki.runs.file.RunFile;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.FileReference;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+
+/** Gives scripts the files of their own run, and keeps those that they return as evidence. */
+public final class ScriptFiles {
+  public static final ScriptFiles NONE =
+      new ScriptFiles(new FileStore(Optional.empty()), Journal.NONE, InstantSource.system());
+
+  /** The scripts of a loop would otherwise each hold a file in memory. */
+  private static final int AT_ONCE = 8;
+
+  private static final Duration BETWEEN_TRIES = Duration.ofMillis(100);
+
+  private final FileStore store;
+  private final Journal journal;
+  private final InstantSource clock;
+  private final Semaphore transfers = new Semaphore(AT_ONCE);
+
+  public ScriptFiles(FileStore store, Journal journal, InstantSource clock) {
+    this.store = store;
+    this.journal = journal;
+    this.clock = clock;
+  }
+
+  /**
+   * The files of a step, by variable.
+   *
+   * @throws RunbookException {@code NOT_ALLOWED} for a file of another run, {@code
+   *     CONFIGURATION_INVALID} if this worker could not read its files or keep those it returns
+   */
+  SortedMap<String, CarriedFile> of(ScriptInput input, Attempt attempt) {
+    if (input.returnsFiles() || !input.givenFiles().isEmpty()) {
+      store.checkConfigured();
+    }
+    SortedMap<String, CarriedFile> files = new TreeMap<>();
+    input
+        .givenFiles()
+        .forEach(
+            (variable, file) -> {
+              if (!store.isHeldBy(file, FileHolder.startedWith(root(attempt).workflowId()))
+                  && !store.isHeldBy(file, returnedIn(attempt))) {
+                throw new RunbookException(
+                    RunbookError.NOT_ALLOWED,
+                    Text.of("attachment.of-other-run", file.name(), variable));
+              }
+              files.put(variable, new CarriedFile(file, () -> store.content(file)));
+            });
+    return files;
+  }
+
+  /** Stores what a script has returned. A repeated attempt gets the same reference. */
+  FileReference keep(Attempt attempt, String place, String output, String path, byte[] content) {
+    ActionCall call = attempt.call();
+    RunReference run = call.run();
+    FileReference file = store.put(path, content, returnedIn(attempt));
+    RunFile listed = RunFile.ofOutput(call.step(), place, output, file);
+    store.addReturned(run.workflowId(), run.firstRunId(), listed);
+    journal.keep(
+        RunEntries.file(
+            listed, run.workflowId(), run.runbook(), call.target().name(), clock.instant()));
+    return file;
+  }
+
+  /** Waits until the worker has room for another file. */
+  <T> T carrying(Attempt attempt, Supplier<T> transfer) {
+    while (!transfers.tryAcquire()) {
+      attempt.pause(BETWEEN_TRIES);
+    }
+    try {
+      return transfer.get();
+    } finally {
+      transfers.release();
+    }
+  }
+
+  private static FileHolder returnedIn(Attempt attempt) {
+    RunReference root = root(attempt);
+    return FileHolder.returnedIn(root.workflowId(), root.firstRunId());
+  }
+
+  private static RunReference root(Attempt attempt) {
+    return attempt.proven().root().orElse(attempt.call().run());
+  }
+}

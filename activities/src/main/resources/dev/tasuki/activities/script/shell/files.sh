@@ -1,0 +1,47 @@
+#!/bin/sh
+# Carries files to and from a script's folder, one piece in each request. Any
+# request can be repeated.
+# shellcheck disable=SC2154
+
+# Sets _sum. From its input, sha256sum prints no name that it would have to escape.
+read_sum() {
+  command -v sha256sum >/dev/null || refuse tool sha256sum
+  _sum=$(sha256sum <"$1") && _sum=${_sum%% *}
+}
+
+# Without an unused reservation, no script will read the file. Nothing is ever
+# truncated, so a late repeat cannot alter what has been verified.
+receive_piece() {
+  locate && [ -e "$_dir/unused" ] || return 0
+  umask 077
+  _file=$_dir/given/$_variable/$_name
+  mkdir -p "${_file%/*}" 2>/dev/null &&
+    printf %s "$_data" | base64 -d |
+    dd of="$_file" bs="$_piece" seek="$_number" conv=notrunc 2>/dev/null || refuse file-unwritten "$_name"
+  [ -n "$_digest" ] || return 0
+  read_sum "$_file" && [ "$_sum" = "$_digest" ] || refuse file-differs "$_name"
+}
+
+# The pieces come from a copy, because the original may still be growing.
+copy_once() {
+  [ ! -e "$_file" ] || return 0
+  [ -x . ] || cd "${HOME:-/}" 2>/dev/null || cd / || return 1
+  [ -e "$_path" ] || refuse file-missing "$_output"
+  [ -f "$_path" ] && [ -r "$_path" ] || refuse file-unreadable "$_output"
+  umask 077
+  head -c "$((_most + 1))" 2>/dev/null <"$_path" >"$_file.$$" && mv "$_file.$$" "$_file" ||
+    refuse file-uncopied "$_output"
+}
+
+send_piece() {
+  locate || return 1
+  _file=$_dir/returned-$_output
+  copy_once && _size=$(stat -c %s "$_file") || return 1
+  [ "$_size" -le "$_most" ] || refuse file-large "$_output"
+  if [ "$(((_number + 1) * _piece))" -ge "$_size" ]; then
+    read_sum "$_file" || return 1
+    echo "digest $_sum"
+  fi
+  echo 'piece 0'
+  dd if="$_file" bs="$_piece" skip="$_number" count=1 2>/dev/null | base64
+}

@@ -1,0 +1,151 @@
+package dev.tasuki.runs.file;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.payload.PayloadStoreException;
+import dev.tasuki.runs.payload.SharedStore;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
+import dev.tasuki.values.type.FileReference;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Keeps files in the payload store. That store also holds the values, logs and evidence of all
+ * runs, and anybody can write a reference. So each file has a note for each {@link FileHolder}, and
+ * callers ask for the note before they read the content.
+ *
+ * <p>A store that fails gives {@code PAYLOAD_UNREACHABLE}, and a missing one {@code
+ * CONFIGURATION_INVALID}.
+ */
+public record FileStore(Optional<SharedStore> store) {
+  /** Has folders of notes, and of the files that runs have returned. */
+  public static final String FOLDER = "files";
+
+  private static final Pattern KEY = Pattern.compile("[0-9a-f]{64}");
+
+  @FunctionalInterface
+  private interface Access<T> {
+    T apply(SharedStore store) throws IOException, PayloadStoreException;
+  }
+
+  public void checkConfigured() {
+    if (store.isEmpty()) {
+      throw new RunbookException(
+          RunbookError.CONFIGURATION_INVALID, Text.of("attachment.no-store"));
+    }
+  }
+
+  /**
+   * Stores a file for its first holder.
+   *
+   * @throws RunbookException {@code BODY_TOO_LARGE}
+   */
+  public FileReference put(String name, byte[] content, FileHolder holder) {
+    if (content.length > FileReference.MOST_BYTES) {
+      throw new RunbookException(RunbookError.BODY_TOO_LARGE, FileReference.tooLarge(name));
+    }
+    var _ = using(store -> store.put(content));
+    FileReference file = FileReference.of(name, content);
+    grant(file, holder);
+    return file;
+  }
+
+  public void grant(FileReference file, FileHolder holder) {
+    write(note(file, holder), holder.name());
+  }
+
+  public boolean isHeldBy(FileReference file, FileHolder holder) {
+    return store.isPresent() && using(store -> store.read(note(file, holder))).isPresent();
+  }
+
+  /** The ids of the latest runs that were started with the file. */
+  public List<String> runsStartedWith(FileReference file, int most) {
+    String folder = notes(file, FileHolder.GIVEN);
+    return read(folder, keysIn(folder).stream().limit(most).toList());
+  }
+
+  /** The content, which the store has checked against its digest. */
+  public byte[] content(FileReference file) {
+    return using(store -> store.get(file.digest()))
+        .orElseThrow(
+            () ->
+                new RunbookException(
+                    RunbookError.PAYLOAD_UNREACHABLE, Text.of("attachment.lost", file.name())));
+  }
+
+  /** Lists a file among those that a run has returned. */
+  public void addReturned(String run, String firstRunId, RunFile file) {
+    write(returned(run, firstRunId) + "/" + file.id(), Json.write(file));
+  }
+
+  /** The ids of those files, the newest first. */
+  public List<String> returnedIds(String run, String firstRunId) {
+    return store.isEmpty() ? List.of() : keysIn(returned(run, firstRunId));
+  }
+
+  /** Those of these ids that exist. An id may be outside text. */
+  public List<RunFile> returned(String run, String firstRunId, List<String> ids) {
+    List<String> keys = ids.stream().filter(KEY.asMatchPredicate()).toList();
+    return read(returned(run, firstRunId), keys).stream()
+        .map(json -> Json.read(json, RunFile.class))
+        .toList();
+  }
+
+  static String key(String... parts) {
+    return Json.digest(List.of(parts)).substring("sha256:".length());
+  }
+
+  private static String returned(String run, String firstRunId) {
+    return FOLDER + "/" + key("run", run, firstRunId);
+  }
+
+  private static String notes(FileReference file, String kind) {
+    return FOLDER + "/" + key(kind, file.written());
+  }
+
+  private static String note(FileReference file, FileHolder holder) {
+    return notes(file, holder.kind()) + "/" + key(holder.name());
+  }
+
+  private List<String> keysIn(String folder) {
+    return using(store -> store.list(folder)).stream().filter(KEY.asMatchPredicate()).toList();
+  }
+
+  private List<String> read(String folder, List<String> keys) {
+    List<String> texts = new ArrayList<>();
+    for (String key : keys) {
+      using(store -> store.read(folder + "/" + key))
+          .ifPresent(bytes -> texts.add(new String(bytes, UTF_8)));
+    }
+    return texts;
+  }
+
+  private void write(String name, String text) {
+    var _ =
+        using(
+            store -> {
+              store.write(name, text.getBytes(UTF_8));
+              return name;
+            });
+  }
+
+  private <T> T using(Access<T> access) {
+    checkConfigured();
+    SharedStore shared = store.orElseThrow();
+    try {
+      return access.apply(shared);
+    } catch (IOException | PayloadStoreException e) {
+      throw new RunbookException(
+          RunbookError.PAYLOAD_UNREACHABLE,
+          Text.of("attachment.store-failed", shared.place(), CauseText.message(e)),
+          e);
+    }
+  }
+}

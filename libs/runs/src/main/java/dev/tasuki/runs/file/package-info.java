@@ -1,0 +1,8 @@
+/**
+ * The files that users give to runs and that scripts return. {@link dev.tasuki.runs.file.FileStore}
+ * keeps them in the payload store, and knows whose they are.
+ */
+@NullMarked
+package dev.tasuki.runs.file;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,86 @@
+package dev.tasuki.starter.file;
+
+import dev.tasuki.journal.chain.SignedHead;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.runs.file.FileHolder;
+import dev.tasuki.runs.file.FileStore;
+import dev.tasuki.runs.file.RunFile;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The files of a run whose page the reader has been given. */
+public final class RunFiles {
+  private final FileStore store;
+  private final RunView run;
+
+  /**
+   * Some of them.
+   *
+   * @param more whether a further page has others
+   */
+  public record Page(RunView run, List<RunFile> files, boolean more) {}
+
+  public RunFiles(FileStore store, RunPage page) {
+    this.store = store;
+    this.run = page.view();
+  }
+
+  /** Whether there are files, or the store cannot tell. Reading them then gives the reason. */
+  public boolean mayExist() {
+    try {
+      return !given().isEmpty() || !returnedIds().isEmpty();
+    } catch (RunbookException unknown) {
+      return true;
+    }
+  }
+
+  /** The first page begins with the parameters. The returned files follow, the newest first. */
+  public Page page(int number, int size) {
+    List<String> ids = returnedIds();
+    List<RunFile> files = new ArrayList<>(number == 1 ? given() : List.of());
+    files.addAll(returned(ids.stream().skip((number - 1L) * size).limit(size).toList()));
+    return new Page(run, files, ids.size() > (long) number * size);
+  }
+
+  /**
+   * The file with this id, which is outside text.
+   *
+   * @throws RunbookException {@code RUN_UNKNOWN}
+   */
+  public RunFile find(String id) {
+    Optional<RunFile> given = given().stream().filter(file -> file.id().equals(id)).findFirst();
+    return given
+        .or(() -> returned(List.of(id)).stream().findFirst())
+        .orElseThrow(
+            () ->
+                new RunbookException(
+                    RunbookError.RUN_UNKNOWN, Text.of("attachment.unknown", Bounded.line(id, 70))));
+  }
+
+  /** The content of a file that {@link #find} has returned. */
+  public byte[] content(RunFile file) {
+    return store.content(file.reference());
+  }
+
+  /** A parent or a default can put any text into a parameter, so the store has the last word. */
+  private List<RunFile> given() {
+    FileHolder root = FileHolder.startedWith(SignedHead.rootOf(run.id()));
+    return RunFile.among(run.start().parameters()).stream()
+        .filter(file -> store.isHeldBy(file.reference(), root))
+        .toList();
+  }
+
+  private List<String> returnedIds() {
+    return store.returnedIds(run.id(), run.start().firstRunId());
+  }
+
+  private List<RunFile> returned(List<String> ids) {
+    return store.returned(run.id(), run.start().firstRunId(), ids);
+  }
+}
