@@ -68,6 +68,24 @@ final class DocumentedRunbookTestsTest {
   }
 
   @Test
+  void aTestGivesAndExpectsFiles(@TempDir Path folder) throws Exception {
+    saveFilesOf("write/files.md", folder);
+    Path cases = folder.resolve("import-orders.test.yaml");
+    assertPasses(cases);
+
+    Files.writeString(folder.resolve("today.csv"), "1,a\n2,b\n");
+    String beside = Files.readString(cases).replaceFirst("today.csv, content: \".*\"", "today.csv");
+    assertPasses(Files.writeString(cases, beside));
+
+    Files.writeString(folder.resolve("today.csv"), "other");
+    RunbookTestFile other = RunbookTestSuite.read(List.of(cases), List.of()).getFirst();
+    assertThat(
+            RunbookTestRunner.play(other.runbook().orElseThrow(), other.cases(List.of()).getFirst())
+                .findings())
+        .hasSize(1);
+  }
+
+  @Test
   void theRunbooksWithScriptsRunAsThePageSays(@TempDir Path folder) throws Exception {
     saveFilesOf("write/scripts.md", folder);
     assertPasses(folder.resolve("free-disk.test.yaml"));

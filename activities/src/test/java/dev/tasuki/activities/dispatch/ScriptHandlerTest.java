@@ -9,6 +9,7 @@ import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.script.ReadScript;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.problem.RunbookError;
@@ -18,10 +19,13 @@ import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.file.FileHolder;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.FileReference;
 import io.temporal.client.WorkflowStub;
 import io.temporal.failure.CanceledFailure;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -205,6 +209,55 @@ final class ScriptHandlerTest {
   void theReservationOfAnotherStepIsRefused() {
     assertRefused(
         FOLLOW, Calls.with(reserve(script(APPEND)), "step", "other"), RunbookError.RUN_UNPROVEN);
+  }
+
+  @Test
+  void aScriptGetsOnlyTheFilesOfItsOwnRun() {
+    byte[] content = "of another run".getBytes(StandardCharsets.UTF_8);
+    FileReference file = worker.files.put("a.txt", content, FileHolder.returnedIn("other", "1"));
+    ActionCall call =
+        script("cp \"$A\" lines", Map.of("files", Map.of("A", file.written(), "ABSENT", "")));
+
+    assertRefused(RESERVE, call, RunbookError.NOT_ALLOWED);
+    assertRefused(
+        RESERVE, script(APPEND, Map.of("files", Map.of("A", "F012"))), RunbookError.INPUT_INVALID);
+
+    worker.files.grant(file, FileHolder.startedWith(call.run().workflowId()));
+    follow(start(call));
+    assertThat(folder.resolve("lines")).hasBinaryContent(content);
+  }
+
+  @Test
+  void aReturnedFileIsListedOnceAndItsNameIsNotTakenForACredential() {
+    ActionCall call =
+        start(
+            script(
+                "echo a >password; echo token=password >>$TASUKI_OUTPUT",
+                Map.of("outputs", Map.of("token", "file", "more", "optional file"))));
+    FileReference file = FileReference.of("password", new byte[] {'a', '\n'});
+
+    assertThat(Json.write(follow(call))).contains(file.written());
+    assertThat(Json.write(follow(call))).contains(file.written());
+    assertThat(Masks.over(file.written())).isEqualTo(file.written());
+    assertThat(worker.files.content(file)).containsExactly('a', '\n');
+    assertThat(worker.files.returnedIds(call.run().workflowId(), call.run().firstRunId()))
+        .hasSize(1);
+  }
+
+  @Test
+  void aFileWithASecretOfItsStepIsNotKept() {
+    ActionCall call =
+        start(
+            script(
+                "echo key=$KEY >dump; echo out=dump >>$TASUKI_OUTPUT",
+                Map.of(
+                    "secrets",
+                    Map.of("KEY", "secret:runner/key"),
+                    "outputs",
+                    Map.of("out", "file"))));
+
+    assertThat(Json.write(follow(call))).contains("script-output.file-secret");
+    assertThat(folder.resolve("payloads")).doesNotExist();
   }
 
   @Test

@@ -52,6 +52,7 @@ final class ScriptWorker implements AutoCloseable {
         identities:
           deploy: { user: deploy, key: env:DEPLOY }
           look: { user: look, key: env:LOOK, reads: true }
+        secrets: { key: env:KEY }
         runbooks: [node-replace]
     """
             .formatted(state);
@@ -63,7 +64,7 @@ final class ScriptWorker implements AutoCloseable {
               return new ShellPlace(new FolderShell(folder), () -> description, Optional.of(state));
             },
             new ScriptSecrets(
-                Secrets.of(Map.of()),
+                Secrets.of(Map.of("KEY", "Zq7Wx9Kj2Vb5")),
                 SdkCalls.NONE,
                 new ConfiguredClusters(new TreeMap<>()),
                 HandedSecrets.NONE),

@@ -76,6 +76,17 @@ class RunnerAccessTest {
     public void pause(Duration duration) {}
   }
 
+  @Test
+  void systemsManagerCarriesNoFiles() {
+    file =
+        FILE.replaceFirst("ssh: .*", "ssm: { instances: [i-0123456789abcdef0] }")
+            .replaceAll("user: (\\w+), key: env:[AB]", "run-as: $1");
+    assertThat(change().host()).isPresent();
+
+    with.put("outputs", Map.of("report", "file"));
+    assertThatThrownBy(this::change).hasMessageContaining("cannot carry files");
+  }
+
   private RunnerGrant read() {
     return decide(Inputs.decode(ReadScript.CONTRACT, with));
   }

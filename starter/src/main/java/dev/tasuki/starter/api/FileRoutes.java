@@ -57,9 +57,7 @@ final class FileRoutes {
     }
     return UploadAnswer.of(
         uploads.take(
-            ApiAuthentication.personOf(request),
-            name.orElseThrow(),
-            body.orElse(new byte[0])));
+            ApiAuthentication.personOf(request), name.orElseThrow(), body.orElse(new byte[0])));
   }
 
   @Get("/runs/{id}/files")

@@ -3,6 +3,7 @@ package dev.tasuki.e2e.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.primitives.Bytes;
 import dev.tasuki.configuration.WebUi;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.protocol.api.login.SignInLink;
@@ -152,6 +153,37 @@ public final class Visitor {
 
   Seen post(Form form, String... headers) {
     return post(form.action(), form.encoded(), headers);
+  }
+
+  /** Opens a start form, and asks for the plan with these fields and one chosen file. */
+  public Seen upload(
+      String address, Map<String, String> typed, String field, String name, byte[] content) {
+    Seen page = get(address);
+    assertThat(page.html()).contains("enctype=\"multipart/form-data\"", "name=\"" + field + "\"");
+    Map<String, String> fields = new TreeMap<>(page.form("plan").fields());
+    fields.putAll(typed);
+    String part = "--BOUNDARY\r\nContent-Disposition: form-data; name=\"%s\"%s\r\n\r\n";
+    String file = "; filename=\"%s\"\r\nContent-Type: application/octet-stream";
+    StringBuilder head = new StringBuilder();
+    fields.forEach((key, value) -> head.append(part.formatted(key, "") + value + "\r\n"));
+    // A browser sends a field in which nothing is chosen like this.
+    head.append(part.formatted(field + "-unused", file.formatted("")) + "\r\n");
+    head.append(part.formatted(field, file.formatted(name)));
+    return send(
+        HttpRequest.newBuilder(site.resolve(address))
+            .header("Content-Type", "multipart/form-data; boundary=BOUNDARY")
+            .POST(
+                HttpRequest.BodyPublishers.ofByteArray(
+                    Bytes.concat(
+                        head.toString().getBytes(UTF_8),
+                        content,
+                        "\r\n--BOUNDARY--\r\n".getBytes(UTF_8)))));
+  }
+
+  /** Confirms a plan, and returns the id of the run. */
+  public String start(Seen plan, String target) {
+    String path = submit(plan.form("start").with("confirm", target)).response().uri().getPath();
+    return path.substring(path.lastIndexOf('/') + 1);
   }
 
   /** Approves the open request of a run, and returns the page that has shown it. */

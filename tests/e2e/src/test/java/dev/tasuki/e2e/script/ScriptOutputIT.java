@@ -50,7 +50,7 @@ final class ScriptOutputIT {
         Sandbox sandbox = TestingTasuki.prepare(folder.resolve("sandbox"))) {
       SshHost host = hosts.start("vault");
       Path runbooks = Files.createDirectory(folder.resolve("runbooks"));
-      for (String name : List.of("hand-on.yaml", "take-over.yaml")) {
+      for (String name : List.of("hand-on.yaml", "take-over.yaml", "add-line.yaml")) {
         Files.writeString(runbooks.resolve(name), ResourceText.of(getClass(), name));
       }
       String settings =
@@ -63,7 +63,7 @@ final class ScriptOutputIT {
             deploy: { user: deploy, key: "file:%s" }
             look: { user: look, key: "file:%s", reads: true }
           secrets: { admin: "file:%s" }
-          runbooks: [hand-on, take-over]
+          runbooks: [hand-on, take-over, add-line]
           targets: [prod-a]
           trust-runbook-authors: true
       """
@@ -83,6 +83,7 @@ final class ScriptOutputIT {
                   + settings);
       sandbox.startAsProcess(Application.WORKER);
       sandbox.startStarter();
+      new FileStory(sandbox, folder).play();
       rotate(sandbox, host);
     }
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.tasuki.activities.script.CarriedFile;
 import dev.tasuki.activities.script.OutputChunk;
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.Reservation;
@@ -19,6 +20,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.Await;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.FileReference;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +29,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -35,6 +38,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the supervisor promises with every shell. A script waits by reading the pipe "gate". */
 abstract class ShellCases {
@@ -390,6 +396,50 @@ abstract class ShellCases {
         RunbookError.TARGET_INVALID,
         "python9");
     assertThat(end().state()).isEqualTo(new ScriptState.NeverBegan());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 512 * 1024, FileReference.MOST_BYTES})
+  void aFileArrivesAndReturnsByteForByte(int size) {
+    byte[] content = new byte[size];
+    new Random(size).nextBytes(content);
+    startWith(
+        new CarriedFile(FileReference.of("注文.bin", content), () -> content),
+        "cp \"$IN\" \"$TASUKI_FILES/a\" && cp \"$TASUKI_FILES/a\" \"it's \\$x\"; echo \"${IN##*/}\"");
+
+    assertThat(text(end().stdout())).isEqualTo("注文.bin\n");
+    assertThat(place.fetch(reservation, "out", "it's $x")).isEqualTo(content);
+    assertThat(succeeds("echo later >>\"it's \\$x\"")).isTrue();
+    assertThat(place.fetch(reservation, "out", "it's $x")).isEqualTo(content);
+  }
+
+  @Test
+  void aScriptDoesNotStartWithOtherContent() {
+    CarriedFile swapped = new CarriedFile(FileReference.of("a", new byte[1]), () -> new byte[] {1});
+
+    assertFails(() -> startWith(swapped, "true"), RunbookError.TARGET_INVALID, "other content");
+    assertThat(now().state()).isEqualTo(new ScriptState.NeverBegan());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "missing, does not exist",
+    "bin, not a regular file",
+    "gate, not a regular file",
+    "large, larger than 5 MiB"
+  })
+  void aFileThatCannotBeReturnedNamesTheCause(String path, String cause) {
+    start("head -c " + (FileReference.MOST_BYTES + 1) + " /dev/zero >large");
+    assertThat(end().state()).isEqualTo(ended(0));
+
+    assertFails(() -> place.fetch(reservation, "out", path), RunbookError.TARGET_INVALID, cause);
+  }
+
+  private void startWith(CarriedFile file, String text) {
+    place.start(
+        reservation,
+        new ScriptLaunch(List.of("sh"), text, Map.of(), Map.of(), LONG, Map.of("IN", file), true),
+        () -> {});
   }
 
   @Test
