@@ -12,7 +12,7 @@
     @endfor
   </fieldset>
 @elseif(input.type().equals("file"))
-  @template.parts.upload(words = words, input = input, value = value)
+  @template.parts.upload(words = words, input = input)
 @elseif(input.type().equals("checkbox"))
   <label class="tick"><input type="checkbox" name="${input.name()}" checked="${!value.isEmpty()}" required="${input.required()}">${input.label()}</label>
 @else

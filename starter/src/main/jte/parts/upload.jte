@@ -4,7 +4,7 @@
 @import dev.tasuki.values.type.FileReference
 @param PageWords words
 @param Input input
-@param String value
+!{var value = input.value();}
 <label class="field">
   <span>${input.label()}@if(!input.required()) <small>${words.text("web.optional")}</small>@endif</span>
   <input type="file" name="${FileInputs.CHOSEN + input.name()}" required="${input.required() && value.isEmpty()}" data-most="${FileReference.MOST_BYTES}" data-too-large="${words.text("web.file.too-large", FileReference.MOST_MIB)}">

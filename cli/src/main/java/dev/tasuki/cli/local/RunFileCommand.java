@@ -157,11 +157,13 @@ public final class RunFileCommand extends ConfiguredCommand {
       try (var _ = report.onInterruption(run)) {
         Attendant attendant = new Attendant(this, report, services, folder);
         Attendant.Stop stop = attendant.attend(services.runId(run));
-        if (stop.waiting().isEmpty()) {
-          new ReturnedFiles(this, report.screen(), services.api())
-              .save(stop.runs(), Optional.of(folder.path()).filter(_ -> invocation.executes()));
-        }
-        return report.stopped(folder, run, stop);
+        boolean saved =
+            !stop.waiting().isEmpty()
+                || new ReturnedFiles(this, report.screen(), services.api())
+                    .save(
+                        stop.runs(), Optional.of(folder.path()).filter(_ -> invocation.executes()));
+        ExitCode code = report.stopped(folder, run, stop);
+        return saved ? code : ExitCode.NO;
       }
     }
   }

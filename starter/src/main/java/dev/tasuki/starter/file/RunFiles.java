@@ -8,6 +8,7 @@ import dev.tasuki.runs.file.FileHolder;
 import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.runs.file.RunFile;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.starter.output.RunOutput;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.Optional;
 public final class RunFiles {
   private final FileStore store;
   private final RunView run;
+  private final RunOutput output;
 
   /**
    * Some of them.
@@ -26,7 +28,8 @@ public final class RunFiles {
    */
   public record Page(RunView run, List<RunFile> files, boolean more) {}
 
-  public RunFiles(FileStore store, RunPage page) {
+  public RunFiles(FileStore store, RunPage page, RunOutput output) {
+    this.output = output;
     this.store = store;
     this.run = page.view();
   }
@@ -72,15 +75,21 @@ public final class RunFiles {
   private List<RunFile> given() {
     FileHolder root = FileHolder.startedWith(SignedHead.rootOf(run.id()));
     return RunFile.among(run.start().parameters()).stream()
-        .filter(file -> store.isHeldBy(file.reference(), root))
+        .filter(file -> output.inTime(() -> store.isHeldBy(file.reference(), root)))
         .toList();
   }
 
   private List<String> returnedIds() {
-    return store.returnedIds(run.id(), run.start().firstRunId());
+    return output.inTime(() -> store.returnedIds(run.id(), run.start().firstRunId()));
   }
 
   private List<RunFile> returned(List<String> ids) {
-    return store.returned(run.id(), run.start().firstRunId(), ids);
+    return ids.stream()
+        .flatMap(
+            id ->
+                output
+                    .inTime(() -> store.returned(run.id(), run.start().firstRunId(), id))
+                    .stream())
+        .toList();
   }
 }

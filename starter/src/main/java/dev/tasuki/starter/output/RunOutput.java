@@ -52,7 +52,8 @@ public final class RunOutput {
                     Text.of("script-output.unknown", Bounded.line(id, 40))));
   }
 
-  private <T> T inTime(Callable<T> read) {
+  /** Reads from the store, unless that takes too long. */
+  public <T> T inTime(Callable<T> read) {
     FutureTask<T> task = new FutureTask<>(read);
     Thread.startVirtualThread(task);
     try {

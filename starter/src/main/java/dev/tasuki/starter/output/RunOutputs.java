@@ -34,7 +34,7 @@ public final class RunOutputs {
 
   /** The files of a run, for a reader who has been given its page. */
   public RunFiles files(RunPage page) {
-    return new RunFiles(new FileStore(payloads.store()), page);
+    return new RunFiles(new FileStore(payloads.store()), page, of(page));
   }
 
   /** The output, for a reader who has been given the run's page already. */

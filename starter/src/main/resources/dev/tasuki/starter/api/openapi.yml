@@ -1682,6 +1682,7 @@ components:
         links: { $ref: "#/components/schemas/Links" }
         yours: { type: array, description: "Gates that the caller may decide now.", items: { type: string } }
         scriptOutput: { type: boolean }
+        files: { type: boolean }
     DecisionRequest:
       type: object
       additionalProperties: false
@@ -2087,3 +2088,20 @@ components:
         count: { type: integer, format: int64 }
         message: { type: string }
         messageText: { $ref: "#/components/schemas/Text" }
+    RunFile:
+      type: object
+      properties:
+        id: { type: string }
+        step: { type: string, description: The step whose script has returned it; empty for a parameter. }
+        place: { type: string }
+        field: { type: string, description: The name of the output or the parameter. }
+        name: { type: string }
+        size: { type: integer, format: int64 }
+        digest: { type: string }
+    UploadAnswer:
+      type: object
+      properties:
+        reference: { type: string }
+        name: { type: string }
+        size: { type: integer, format: int64 }
+        digest: { type: string }

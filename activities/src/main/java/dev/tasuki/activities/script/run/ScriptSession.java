@@ -84,7 +84,8 @@ final class ScriptSession implements AutoCloseable {
             () -> {
               byte[] content = place.fetch(handle.reservation(), output, path);
               // Masking would alter the file.
-              if (secrets.isIn(path) || secrets.isIn(new String(content, charset()))) {
+              if (secrets.isIn(path.substring(path.lastIndexOf('/') + 1))
+                  || secrets.isIn(new String(content, charset()))) {
                 throw new RunbookException(
                     RunbookError.TARGET_INVALID, Text.of("script-output.file-secret", output));
               }

@@ -11,7 +11,6 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.type.FileReference;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -68,7 +67,7 @@ public record FileStore(Optional<SharedStore> store) {
   /** The ids of the latest runs that were started with the file. */
   public List<String> runsStartedWith(FileReference file, int most) {
     String folder = notes(file, FileHolder.GIVEN);
-    return read(folder, keysIn(folder).stream().limit(most).toList());
+    return keysIn(folder).stream().limit(most).flatMap(key -> read(folder, key).stream()).toList();
   }
 
   /** The content, which the store has checked against its digest. */
@@ -90,12 +89,11 @@ public record FileStore(Optional<SharedStore> store) {
     return store.isEmpty() ? List.of() : keysIn(returned(run, firstRunId));
   }
 
-  /** Those of these ids that exist. An id may be outside text. */
-  public List<RunFile> returned(String run, String firstRunId, List<String> ids) {
-    List<String> keys = ids.stream().filter(KEY.asMatchPredicate()).toList();
-    return read(returned(run, firstRunId), keys).stream()
-        .map(json -> Json.read(json, RunFile.class))
-        .toList();
+  /** One of those files. The id may be outside text. */
+  public Optional<RunFile> returned(String run, String firstRunId, String id) {
+    return store.isPresent() && KEY.matcher(id).matches()
+        ? read(returned(run, firstRunId), id).map(json -> Json.read(json, RunFile.class))
+        : Optional.empty();
   }
 
   static String key(String... parts) {
@@ -118,13 +116,8 @@ public record FileStore(Optional<SharedStore> store) {
     return using(store -> store.list(folder)).stream().filter(KEY.asMatchPredicate()).toList();
   }
 
-  private List<String> read(String folder, List<String> keys) {
-    List<String> texts = new ArrayList<>();
-    for (String key : keys) {
-      using(store -> store.read(folder + "/" + key))
-          .ifPresent(bytes -> texts.add(new String(bytes, UTF_8)));
-    }
-    return texts;
+  private Optional<String> read(String folder, String key) {
+    return using(store -> store.read(folder + "/" + key)).map(bytes -> new String(bytes, UTF_8));
   }
 
   private void write(String name, String text) {

@@ -109,7 +109,7 @@ final class StartRoutes {
         visit ->
             visit.form().order().equals("start")
                 ? plan(visit, id)
-                : form(files.withStored(visit), id, typed(visit, id)));
+                : form(visit, id, typed(files.withStored(visit), id)));
   }
 
   private PageReply form(Visit visit, String id, StartRequest given) {
