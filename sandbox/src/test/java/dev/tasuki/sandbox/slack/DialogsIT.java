@@ -201,6 +201,19 @@ class DialogsIT {
   }
 
   @Test
+  void slackSaysWhereToGiveAFile() throws Exception {
+    service.offered = List.of("takes-file", "may-take-file");
+
+    alice.command("start takes-file");
+    assertThat(fixture.told(SlackFixture.ALICE, 1))
+        .contains("in the console", "tasuki start takes-file --file orders=PATH");
+
+    alice.command("start may-take-file");
+    assertThat(alice.awaitWindow("Slack cannot take the file").json().toString())
+        .doesNotContain("parameter:orders");
+  }
+
+  @Test
   void theMessageOfAnAlertFillsInTheForm() throws Exception {
     alice.shortcut(
         Map.of(

@@ -40,7 +40,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Records what Slack asked for; refuses who is not on call, as a run would. */
 final class RecordingRunService implements RunService {
@@ -60,6 +59,7 @@ final class RecordingRunService implements RunService {
   final List<String> requestIds = new CopyOnWriteArrayList<>();
   final List<Record> orders = new CopyOnWriteArrayList<>();
   volatile RunView view = Views.running(Instant.EPOCH, "node n1 is ill");
+  volatile List<String> offered = List.of("node-replace", "every-type");
   volatile List<OpenRun> open = List.of();
   volatile Supplier<List<OpenFailure>> failures = List::of;
   volatile List<Pause> pauses = List.of();
@@ -203,7 +203,7 @@ final class RecordingRunService implements RunService {
 
   @Override
   public List<CheckedRunbook> runbooks() {
-    return Stream.of("node-replace", "every-type")
+    return offered.stream()
         .map(
             id ->
                 LIBRARY
