@@ -1,5 +1,6 @@
 package dev.tasuki.starter.api;
 
+import com.google.common.base.Throwables;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.RunSummary;
@@ -13,6 +14,8 @@ import dev.tasuki.starter.output.RunOutputs;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.listing.RunFilter;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.FileReference;
+import io.micronaut.core.annotation.Nullable;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
@@ -24,8 +27,11 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.Post;
 import io.micronaut.http.annotation.Produces;
 import io.micronaut.http.annotation.QueryValue;
+import io.micronaut.http.exceptions.ContentLengthExceededException;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,15 +55,25 @@ final class FileRoutes {
   @Post("/files")
   @Consumes(MediaType.ALL)
   UploadAnswer upload(
-      HttpRequest<?> request, @QueryValue Optional<String> name, @Body Optional<byte[]> body) {
+      HttpRequest<?> request, @QueryValue Optional<String> name, @Body @Nullable InputStream body) {
     boolean wrapped =
         request.getContentType().filter(type -> type.getType().equals("multipart")).isPresent();
     if (wrapped || name.filter(text -> !text.isBlank()).isEmpty()) {
       throw new RunbookException(RunbookError.USAGE_WRONG, Text.of("attachment.upload-usage"));
     }
-    return UploadAnswer.of(
-        uploads.take(
-            ApiAuthentication.personOf(request), name.orElseThrow(), body.orElse(new byte[0])));
+    byte[] content = body == null ? new byte[0] : read(name.get(), body);
+    return UploadAnswer.of(uploads.take(ApiAuthentication.personOf(request), name.get(), content));
+  }
+
+  /** The server itself ends a body that is over its own limit. */
+  private static byte[] read(String name, InputStream body) {
+    try (body) {
+      return body.readAllBytes();
+    } catch (IOException | ContentLengthExceededException e) {
+      throw Throwables.getRootCause(e) instanceof ContentLengthExceededException
+          ? new RunbookException(RunbookError.BODY_TOO_LARGE, FileReference.tooLarge(name), e)
+          : new RunbookException(RunbookError.USAGE_WRONG, Text.of("attachment.cut-off"), e);
+    }
   }
 
   @Get("/runs/{id}/files")

@@ -102,11 +102,15 @@ public record RunEntries(
         Map.of(SEALED, sealed.digest()));
   }
 
-  /** Puts a file that a run was given, or has returned, into the run's evidence bundle. */
+  /**
+   * Puts a file that a run was given, or has returned, into the run's evidence bundle. A parameter
+   * is recorded as a request, because it comes before the start, which may fail.
+   */
   public static JournalEntry file(
       RunFile file, String run, String runbook, String target, Instant now) {
     String title = Text.of("attachment.evidence", file.name(), file.origin()).english();
-    return JournalEntry.of("evidence", now, "", title, Map.of(SEALED, file.digest()))
+    String kind = file.step().isEmpty() ? SignedEntries.REQUEST : "evidence";
+    return JournalEntry.of(kind, now, "", title, Map.of(SEALED, file.digest()))
         .about(run, runbook, target, file.step())
         .once(file.id() + file.digest());
   }

@@ -33,7 +33,7 @@ public final class SignedEntries {
    * The entry kind of a request sent to a run. The run writes another entry if it accepts the
    * request.
    */
-  private static final String REQUEST = "request";
+  static final String REQUEST = "request";
 
   private static final String COMMAND = "command";
   private static final List<Class<? extends Record>> TYPES =

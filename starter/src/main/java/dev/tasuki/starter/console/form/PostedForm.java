@@ -51,7 +51,7 @@ public record PostedForm(FormValues values, List<ChosenFile> files) {
       return read(
           new HttpPostMultipartRequestDecoder(new DefaultHttpDataFactory(false), whole, UTF_8));
     } catch (DecoderException e) {
-      throw new RunbookException(RunbookError.USAGE_WRONG, Text.of("attachment.form-damaged"), e);
+      throw new RunbookException(RunbookError.USAGE_WRONG, Text.of("attachment.cut-off"), e);
     } finally {
       whole.release();
     }
@@ -69,7 +69,9 @@ public record PostedForm(FormValues values, List<ChosenFile> files) {
           BodyLimit.checkSize(typedBytes);
           values.putIfAbsent(part.getName(), new String(content, UTF_8).replace("\r\n", "\n"));
         } else if (!file.getFilename().isEmpty()) {
-          files.add(new ChosenFile(part.getName(), file.getFilename(), content));
+          // A browser escapes quotes and line ends in this way.
+          String name = file.getFilename().replaceAll("%(22|0A|0D)", " ");
+          files.add(new ChosenFile(part.getName(), name, content));
         }
       }
       return new PostedForm(new FormValues(values), files);

@@ -9,6 +9,7 @@ import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.e2e.Cli;
 import dev.tasuki.e2e.Recovery;
 import dev.tasuki.e2e.console.Visitor;
+import dev.tasuki.journal.bundle.EvidenceBundle;
 import dev.tasuki.protocol.api.UploadAnswer;
 import dev.tasuki.runs.file.RunFile;
 import dev.tasuki.runs.view.RunState;
@@ -63,6 +64,17 @@ record FileStory(Sandbox sandbox, Path folder) {
         .isEqualTo(
             "attachment; filename=\"_b___.html\"; filename*=UTF-8''_b_%E7%B5%90%E6%9E%9C.html");
 
+    String config = sandbox.configuration().toString();
+    Path bundle = folder.resolve("bundle.zip");
+    assertThat(
+            Cli.run(
+                    List.of(
+                        "evidence", "export", run, "--config", config, "--out", bundle.toString()))
+                .text())
+        .contains("Intact")
+        .doesNotContain("NOT ONE RUN");
+    assertThat(EvidenceBundle.read(bundle).parts().values()).contains(content);
+
     onlyOwnFilesAndParametersStartARun(given, returned.reference());
   }
 
@@ -95,6 +107,13 @@ record FileStory(Sandbox sandbox, Path folder) {
     StarterApi.Answer uploaded = api.post("/api/v1/files?name=empty.txt", taro, "");
     assertThat(uploaded.status()).as(uploaded.body()).isEqualTo(200);
     String ofTaro = Json.read(uploaded.body(), UploadAnswer.class).reference();
+
+    // Without an option, curl calls any body a form.
+    assertThat(
+            new Visitor(sandbox.starterUrl())
+                .post("/api/v1/files?name=a", "a=%&b", "Authorization", "Bearer " + taro.token())
+                .html())
+        .contains(FileReference.of("a", "a=%&b".getBytes(UTF_8)).written());
 
     assertThat(plan(ofTaro, taro).status()).isEqualTo(200);
     DemoPerson hanako = sandbox.person(DemoPerson.HANAKO);
