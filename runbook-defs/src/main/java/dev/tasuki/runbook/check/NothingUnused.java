@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.check;
 
 import dev.tasuki.catalogue.script.ReadScript;
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.OnFailure;
@@ -113,7 +114,10 @@ final class NothingUnused implements Rule {
         action.action().equals(ReadScript.NAME)
             && !action.with().containsKey("outputs")
             && action.head().onFailure() != OnFailure.CONTINUE;
-    boolean works = checksExitCode || action.waits() || action.evidence().isPresent() || shown;
+    boolean seals =
+        action.evidence().isPresent()
+            || (action.action().equals(ReadScript.NAME) && ScriptRules.returnsFiles(action.with()));
+    boolean works = checksExitCode || action.waits() || seals || shown;
     boolean named =
         action.head().named()
             && (read.contains(new Reference("steps", action.name()))

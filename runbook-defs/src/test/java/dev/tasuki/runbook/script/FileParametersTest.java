@@ -81,6 +81,13 @@ final class FileParametersTest {
   }
 
   @Test
+  void aReadThatOnlyReturnsAFileIsNotUnused() {
+    String inputs = "script: ls, env: { A: '${params.host}${params.dir}' }, outputs: { a: file }";
+
+    assertThat(check(reading(inputs)).problems()).isEmpty();
+  }
+
+  @Test
   void aFileThatApproversCannotHaveSeenIsRefused() {
     String steps =
         """

@@ -2092,9 +2092,9 @@ components:
       type: object
       properties:
         id: { type: string }
-        step: { type: string, description: The step whose script has returned it; empty for a parameter. }
+        step: { type: string, description: "The step whose script has returned it; empty for a parameter." }
         place: { type: string }
-        field: { type: string, description: The name of the output or the parameter. }
+        field: { type: string, description: "The name of the output or the parameter." }
         name: { type: string }
         size: { type: integer, format: int64 }
         digest: { type: string }

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Carries files to and from a script's folder, one piece in each request. Any
 # request can be repeated.
-# shellcheck disable=SC2154
+# shellcheck disable=SC2154,SC2015 # Each refusal is meant for any failure before it.
 
 # Sets _sum. From its input, sha256sum prints no name that it would have to escape.
 read_sum() {

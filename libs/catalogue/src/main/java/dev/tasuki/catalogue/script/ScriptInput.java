@@ -59,8 +59,7 @@ public sealed interface ScriptInput permits ReadScript.Input, RunScript.Input {
   }
 
   default boolean returnsFiles() {
-    return declaredOutputs().values().stream()
-        .anyMatch(output -> output.type() == DeclaredOutput.Type.FILE);
+    return ScriptRules.returnsFiles(Map.of("outputs", outputs()));
   }
 
   /** The declared outputs by name; empty if the step declares none. */

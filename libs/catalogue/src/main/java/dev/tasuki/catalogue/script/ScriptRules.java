@@ -64,9 +64,12 @@ public final class ScriptRules {
 
   /** Whether inputs, as they are written or as they run, give or declare a file. */
   public static boolean carriesFiles(Map<String, ?> with) {
-    return !entries(with, RunScript.FILES).isEmpty()
-        || DeclaredOutput.allOf(entries(with, "outputs")).values().stream()
-            .anyMatch(output -> output.type() == DeclaredOutput.Type.FILE);
+    return !entries(with, RunScript.FILES).isEmpty() || returnsFiles(with);
+  }
+
+  public static boolean returnsFiles(Map<String, ?> with) {
+    return DeclaredOutput.allOf(entries(with, "outputs")).values().stream()
+        .anyMatch(output -> output.type() == DeclaredOutput.Type.FILE);
   }
 
   /** Whether two values of an input name the same variables. An absent input names none. */
