@@ -35,6 +35,7 @@
       <p id="outdated" class="banner waiting" role="alert" hidden><span>${words.text("web.outdated")} <a href="${visit.address()}">${words.text("web.outdated.show")}</a></span></p>
       @if(!visit.query().get("item").isEmpty())<p class="banner busy"><span>${words.text("web.items.one")} <a href="${PagePaths.run(run.id())}">${words.text("web.items.back")}</a></span></p>@endif
       <div id="asked" class="stack" data-live data-shown="${page.shown()}">@template.run.asked(visit = visit, page = page)</div>
+      <div id="files" data-live>@template.run.files(words = words, files = page.files())</div>
       <div id="loops" class="stack" data-live>@template.run.loops(visit = visit, run = run)</div>
       <div id="tables" class="stack" data-live>@template.run.tables(words = words, run = run)</div>
       <div id="record" class="stack" data-live>@template.run.record(words = words, run = run, told = told)</div>

@@ -22,6 +22,8 @@
     @endfor
     @if(!input.hint().isEmpty())<small>${input.hint()}</small>@endif
   </fieldset>
+@elseif(input.type().equals("file"))
+  @template.parts.upload(words = words, input = input)
 @elseif(input.type().equals("checkbox"))
   <label class="tick"><input type="checkbox" name="${input.name()}" checked="${!value.isEmpty()}" required="${input.required()}">${input.label()}</label>
 @else

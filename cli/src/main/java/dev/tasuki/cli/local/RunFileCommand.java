@@ -7,6 +7,7 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.Terminal;
 import dev.tasuki.cli.run.WatchScreen;
+import dev.tasuki.cli.run.GivenFiles;
 import dev.tasuki.configuration.installation.UserFolder;
 import dev.tasuki.record.Mode;
 import dev.tasuki.values.problem.CauseText;
@@ -50,6 +51,15 @@ public final class RunFileCommand extends ConfiguredCommand {
 
   @Option(names = "-p", paramLabel = "NAME=VALUE", description = "A parameter. Repeatable.")
   Map<String, String> parameters = new LinkedHashMap<>();
+
+  @Option(names = "--file", paramLabel = "NAME=PATH", description = GivenFiles.DESCRIPTION)
+  Map<String, String> files = new LinkedHashMap<>();
+
+  @Option(
+      names = "--download",
+      paramLabel = "FOLDER",
+      description = "Where the files that scripts return are saved. Default: with the run.")
+  Optional<Path> download = Optional.empty();
 
   @Option(
       names = "--mode",
@@ -106,6 +116,7 @@ public final class RunFileCommand extends ConfiguredCommand {
             file.normalize().toString(),
             chosen,
             new TreeMap<>(parameters),
+            new TreeMap<>(files),
             where.named(),
             named.map(Path::toString));
     Terminal screen = output == Output.json ? terminal().printingToErr() : terminal();
@@ -152,7 +163,14 @@ public final class RunFileCommand extends ConfiguredCommand {
               : new FirstStart(this, report, folder, services).of(project, state);
       try (var _ = report.onInterruption(run)) {
         Attendant attendant = new Attendant(this, report, services, folder);
-        return report.stopped(folder, run, attendant.attend(services.runId(run)));
+        Attendant.Stop stop = attendant.attend(services.runId(run));
+        boolean saved =
+            !stop.waiting().isEmpty()
+                || new ReturnedFiles(this, report.screen(), services.api())
+                    .save(
+                        stop.runs(), Optional.of(folder.path()).filter(_ -> invocation.executes()));
+        ExitCode code = report.stopped(folder, run, stop);
+        return saved ? code : ExitCode.NO;
       }
     }
   }

@@ -139,7 +139,9 @@ final class RunWatch {
   }
 
   private String link(RunPage page) {
-    return "\n" + Text.of("cli.links", page.links().temporal()).in(language) + "\n";
+    String files =
+        page.files() ? Text.of("cli.files.hint", page.view().id()).in(language) + "\n" : "";
+    return "\n" + files + Text.of("cli.links", page.links().temporal()).in(language) + "\n";
   }
 
   private void pause() {

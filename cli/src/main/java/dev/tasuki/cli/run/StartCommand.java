@@ -7,7 +7,7 @@ import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Text;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,13 +46,14 @@ public final class StartCommand extends NewRunCommand {
   @Override
   public ExitCode execute() {
     flow.check(this, mode);
+    Api api = api();
     return flow.start(
         this,
-        api(),
+        api,
         new StartRequest(
             runbook,
             Optional.ofNullable(target),
-            new TreeMap<>(parameters),
+            uploaded(api),
             Optional.of(mode),
             Optional.ofNullable(reason),
             Optional.empty(),

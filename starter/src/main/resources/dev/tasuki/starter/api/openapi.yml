@@ -288,6 +288,52 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
         default: { $ref: "#/components/responses/Problem" }
+  /api/v1/runs/{id}/files:
+    parameters:
+      - $ref: "#/components/parameters/Run"
+    get:
+      operationId: listRunFiles
+      summary: The files that a run was given, and those that its scripts have returned
+      parameters:
+        - { name: page, in: query, description: From 1. A page has up to 100 returned files, schema: { type: integer } }
+      responses:
+        "200":
+          description: The parameters, and then the returned files, the newest first. A header names the next page, as in the list of runs
+          content:
+            application/json:
+              schema: { type: array, items: { $ref: "#/components/schemas/RunFile" } }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/runs/{id}/files/{file}:
+    parameters:
+      - $ref: "#/components/parameters/Run"
+      - { name: file, in: path, required: true, description: The id in the list of the run's files, schema: { type: string } }
+    get:
+      operationId: downloadRunFile
+      summary: The content of one of a run's files
+      responses:
+        "200":
+          description: The file, as an attachment
+          content:
+            application/octet-stream:
+              schema: { type: string, format: binary }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/files:
+    post:
+      operationId: uploadFile
+      summary: Uploads a file of up to 5 MiB, for a parameter of type file
+      parameters:
+        - { name: name, in: query, required: true, description: The file's name, schema: { type: string } }
+      requestBody:
+        content:
+          application/octet-stream:
+            schema: { type: string, format: binary }
+      responses:
+        "200":
+          description: Stored. Give the reference as the parameter's value when you start a run
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/UploadAnswer" }
+        default: { $ref: "#/components/responses/Problem" }
   /api/v1/runs/{id}/review:
     parameters:
       - $ref: "#/components/parameters/Run"
@@ -1739,6 +1785,7 @@ components:
         links: { $ref: "#/components/schemas/Links" }
         yours: { type: array, description: "Gates that the caller may decide now.", items: { type: string } }
         scriptOutput: { type: boolean }
+        files: { type: boolean }
     DecisionRequest:
       type: object
       additionalProperties: false
@@ -2171,3 +2218,20 @@ components:
         request: { $ref: "#/components/schemas/StartRequest" }
         runbookChanged: { type: boolean }
         leftOut: { type: array, items: { type: string } }
+    RunFile:
+      type: object
+      properties:
+        id: { type: string }
+        step: { type: string, description: "The step whose script has returned it; empty for a parameter." }
+        place: { type: string }
+        field: { type: string, description: "The name of the output or the parameter." }
+        name: { type: string }
+        size: { type: integer, format: int64 }
+        digest: { type: string }
+    UploadAnswer:
+      type: object
+      properties:
+        reference: { type: string }
+        name: { type: string }
+        size: { type: integer, format: int64 }
+        digest: { type: string }

@@ -204,6 +204,7 @@ final class RunPageRoutes {
             again.isOffered(visit.person(), run),
             FindingCard.of(run, visit.words().language()),
             charts(run, visit.words().language()),
+            Reading.of(visit.words(), () -> outputs.files(page).page(1, RunFileRoutes.BESIDE_RUN)),
             pauses(visit, run),
             Reading.of(
                 visit.words(),

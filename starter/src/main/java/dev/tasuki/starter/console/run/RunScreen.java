@@ -14,6 +14,7 @@ import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.runs.view.run.RunCard.Source;
 import dev.tasuki.starter.console.Reading;
 import dev.tasuki.starter.console.form.ActionForm;
+import dev.tasuki.starter.file.RunFiles;
 import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,7 @@ public record RunScreen(
     boolean offersAgain,
     Optional<FindingCard> card,
     List<SeriesChart> charts,
+    Reading<RunFiles.Page> files,
     List<Pause> pauses,
     Reading<OutputScreen> output) {
 

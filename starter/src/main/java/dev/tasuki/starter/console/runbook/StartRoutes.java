@@ -25,12 +25,14 @@ import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.form.ActionForm;
+import dev.tasuki.starter.console.form.FileInputs;
 import dev.tasuki.starter.console.form.FormValues;
 import dev.tasuki.starter.console.form.Input;
 import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.console.form.ParameterInputs;
 import dev.tasuki.starter.delayed.DelayedStarts;
 import dev.tasuki.starter.failure.RunsAgain;
+import dev.tasuki.starter.file.FileUploads;
 import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
@@ -71,12 +73,14 @@ final class StartRoutes {
   private final RunsAgain again;
   private final DelayedStarts delayed;
   private final RunbookActivities activities;
+  private final FileUploads uploads;
 
   StartRoutes(
       Visits visits,
       Runbooks runbooks,
       RunbookTitles titles,
       Runs runs,
+      FileUploads uploads,
       TemporalRuns temporal,
       RunsAgain again,
       DelayedStarts delayed,
@@ -88,6 +92,7 @@ final class StartRoutes {
     this.runbooks = runbooks;
     this.titles = titles;
     this.runs = runs;
+    this.uploads = uploads;
     this.temporal = temporal;
   }
 
@@ -112,12 +117,13 @@ final class StartRoutes {
   @Consumes(MediaType.ALL)
   @Offers({UserCommand.PLAN, UserCommand.START})
   HttpResponse<?> act(HttpRequest<?> request, String id, @Body byte[] body) {
+    FileInputs files = new FileInputs(uploads, request, body);
     return visits.act(
         request,
         body,
         visit ->
             switch (visit.form().order()) {
-              case "plan" -> plan(visit, id);
+              case "plan" -> plan(files.store(visit), id);
               case "edit" -> form(visit, id, typed(visit, id), Optional.empty());
               case "start" -> start(visit, id);
               default -> throw visit.form().wrong("do");
@@ -125,7 +131,7 @@ final class StartRoutes {
         visit ->
             visit.form().order().equals("start")
                 ? plan(visit, id)
-                : form(visit, id, typed(visit, id), Optional.empty()));
+                : form(visit, id, typed(files.withStored(visit), id), Optional.empty()));
   }
 
   private PageReply form(
@@ -144,9 +150,12 @@ final class StartRoutes {
             .primary()
             .asking(runbook.target() == TargetKind.NONE ? List.of() : List.of(target))
             .asking(
-                ParameterInputs.of(
-                    runbook.parameters().stream().map(startable::onAnyTarget).toList(),
-                    startable.renamed(given.parameters()),
+                FileInputs.among(
+                    ParameterInputs.of(
+                        runbook.parameters().stream().map(startable::onAnyTarget).toList(),
+                        startable.renamed(given.parameters()),
+                        words),
+                    runbook.parameters(),
                     words))
             .asking(
                 Input.radio(

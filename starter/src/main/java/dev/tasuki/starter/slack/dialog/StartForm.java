@@ -6,6 +6,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.slack.blockkit.Block;
@@ -130,6 +131,9 @@ record StartForm(RunService service, LoadedChoices choices) {
     Map<String, Object> values = ParameterValues.renamed(runbook.parameters(), given.parameters());
     for (Parameter parameter : fields(visit, runbook.id())) {
       Optional<Object> value = Optional.ofNullable(values.get(parameter.name()));
+      if (parameter.type() == ParameterType.FILE && parameter.required() && value.isEmpty()) {
+        throw Declined.usage("dialog.start.needs-file", runbook.id(), parameter.name());
+      }
       blocks.add(
           ParameterFields.of(visit, parameter, value, runbook.target() == TargetKind.CLUSTER));
     }
