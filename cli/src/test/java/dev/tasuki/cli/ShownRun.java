@@ -30,7 +30,8 @@ import java.util.TreeMap;
 public final class ShownRun {
   static final String ID = "node-replace:prod-a:7f3ak29q5d";
   static final Links LINKS =
-      new Links("http://localhost:8233/run", "http://localhost:8080/api/v1/runs/" + ID);
+      new Links(
+          "http://localhost:8233/run", "http://localhost:8080/api/v1/runs/" + ID, Optional.empty());
   static final String DIGEST = "sha256:" + "3fa91c0b".repeat(8);
 
   /** Where it is read by the start of its id, and where it is sent to. */

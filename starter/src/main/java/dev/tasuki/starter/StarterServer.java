@@ -10,6 +10,7 @@ import dev.tasuki.starter.codec.WebUiOrigin;
 import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.text.BodyLimit;
+import dev.tasuki.starter.webui.WebUiServed;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.runtime.server.EmbeddedServer;
 import io.micronaut.web.router.Router;
@@ -103,6 +104,7 @@ public final class StarterServer implements AutoCloseable {
   private static Map<String, Object> properties(TasukiConfiguration configuration) {
     TasukiConfiguration.Listen listen = configuration.starter();
     Map<String, Object> properties = new TreeMap<>(WebUiOrigin.properties(configuration));
+    properties.putAll(WebUiServed.Settings.of(configuration));
     properties.put("micronaut.application.name", "tasuki-starter");
     properties.put("micronaut.server.host", listen.host());
     properties.put("micronaut.server.port", listen.port());

@@ -2,6 +2,7 @@ package dev.tasuki.worker;
 
 import dev.tasuki.activities.dispatch.ActionActivity;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.policy.GoneNames;
@@ -19,6 +20,7 @@ import dev.tasuki.workflows.oncall.OnCallOfNamespace;
 import dev.tasuki.workflows.pause.SwitchesOfNamespace;
 import dev.tasuki.workflows.review.ReviewOfRun;
 import dev.tasuki.workflows.ring.UnitsOfOrganization;
+import dev.tasuki.workflows.run.CurrentDetails;
 import dev.tasuki.workflows.run.RunbookWorkflow;
 import dev.tasuki.workflows.run.TaskQueues;
 import dev.tasuki.workflows.run.slack.ChoicesOfCluster;
@@ -79,8 +81,8 @@ final class TemporalWorkers {
             counts,
             journal,
             payloads.payloads().isPresent(),
-            configuration.language(),
-            configuration.zone());
+            new CurrentDetails(
+                configuration.language(), configuration.zone(), ConsoleLinks.of(configuration)));
         ReviewOfRun.register(
             worker, verifier, new GoneNames(configuration)::reviewers, configuration.language());
         SwitchesOfNamespace.register(worker, verifier, configuration.language());

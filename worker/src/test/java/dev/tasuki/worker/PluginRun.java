@@ -30,6 +30,7 @@ import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.SourceText;
 import dev.tasuki.workflows.payload.TasukiData;
+import dev.tasuki.workflows.run.CurrentDetails;
 import dev.tasuki.workflows.run.RunAttributes;
 import dev.tasuki.workflows.run.RunInput;
 import dev.tasuki.workflows.run.RunOperations;
@@ -47,10 +48,8 @@ import io.temporal.worker.WorkerFactoryOptions;
 import io.temporal.worker.WorkerOptions;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -118,13 +117,7 @@ final class PluginRun implements AutoCloseable {
             TaskQueues.DEFAULT,
             WorkerOptions.newBuilder().setDefaultDeadlockDetectionTimeout(60_000).build());
     RunbookWorkflow.register(
-        worker,
-        KEYS.verifier(),
-        RunWatcher.NOBODY,
-        Journal.NONE,
-        false,
-        Locale.ENGLISH,
-        ZoneOffset.UTC);
+        worker, KEYS.verifier(), RunWatcher.NOBODY, Journal.NONE, false, CurrentDetails.PLAIN);
     worker.registerActivitiesImplementations(
         (DynamicActivity) arguments -> dispatch().execute(arguments));
     temporal.start();

@@ -9,12 +9,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Temporal's own server on one file, on the loopback address and without its Web UI. */
+/**
+ * Temporal's own server on one file, on the loopback address. The server of its Web UI stays off,
+ * because it has no sign-in and cannot be made read-only; see {@link WebUiCopy}.
+ */
 public record EmbeddedTemporal(Path database, String namespace, int port) {
   /** Without it, Temporal forgets a run one day after its end. */
   private static final String RETENTION = "720h";
 
-  /** Its one namespace never changes, and there is no Web UI that would list workers. */
+  /** Its one namespace never changes, and its Web UI lists no workers. */
   private static final List<String> DYNAMIC_CONFIGURATION =
       List.of(
           "system.namespaceCacheRefreshInterval=\"10s\"",

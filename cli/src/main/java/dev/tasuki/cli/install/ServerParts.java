@@ -7,6 +7,7 @@ import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.configuration.LastGoodSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.WebUi;
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.JavaOptions;
 import dev.tasuki.configuration.installation.Program;
@@ -122,6 +123,7 @@ final class ServerParts implements AutoCloseable {
     } else {
       startServices(settings);
     }
+    copyWebUi(settings);
     for (ServerPort port : ServerPort.all(settings)) {
       while (!port.listens()) {
         pauseFor(port, deadline);
@@ -170,6 +172,22 @@ final class ServerParts implements AutoCloseable {
       pauseFor(port, deadline);
     }
     program.recordFor(database);
+  }
+
+  /** Runs do not need the Web UI, so the server starts without it too. */
+  private void copyWebUi(TasukiConfiguration settings) throws InterruptedException {
+    Optional<Path> files = WebUi.files(settings);
+    if (files.isEmpty() || temporal.isEmpty()) {
+      return;
+    }
+    try {
+      WebUiCopy.renew(
+          files.get(), TemporalProgram.choose(temporalPrograms, temporal.get().database()));
+    } catch (IOException | RunbookException e) {
+      command
+          .terminal()
+          .complain(command.text("cli.server.no-web-ui", files.get(), CauseText.message(e)));
+    }
   }
 
   /** The program is chosen at each restart, because it may have been upgraded in the meantime. */

@@ -152,10 +152,7 @@ final class RunWatch {
     RunPage page = reply.value();
     RunText text = new RunText(terminal.runStyle(details));
     return terminal.fitted(
-        text.render(page.view(), page.yours(), now)
-            + "\n"
-            + Text.of("cli.links", page.links().temporal()).in(language)
-            + "\n");
+        text.render(page.view(), page.yours(), now) + "\n" + LinkLines.of(page.links(), language));
   }
 
   private void pause() {

@@ -132,9 +132,7 @@ public final class StartCommand extends NewRunCommand {
     text.append(
         Text.of(answer.joined() ? "cli.start.joined" : "cli.start.started", answer.id(), mode)
             .in(language));
-    text.append('\n')
-        .append(Text.of("cli.links", answer.links().temporal()).in(language))
-        .append('\n');
+    text.append('\n').append(LinkLines.of(answer.links(), language));
     answer.warning().ifPresent(why -> text.append(TerminalText.line(why)).append('\n'));
     if (!answer.open().isEmpty()) {
       text.append(Text.of("cli.start.open").in(language)).append('\n');

@@ -1,14 +1,29 @@
 package dev.tasuki.configuration;
 
+import dev.tasuki.configuration.console.ConsoleLinks;
+import dev.tasuki.configuration.temporal.TemporalSettings;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /** Where users look at a run in the Temporal Web UI. */
 public final class WebUi {
+  /** Where the starter serves the Web UI of the embedded Temporal. */
+  public static final String PATH = ConsoleLinks.ROOT + "/temporal";
+
+  /** The default of {@code links.temporal-ui}, where an embedded Temporal does not listen. */
+  public static final String USUAL = "http://localhost:8233";
+
   private final String runs;
 
   public WebUi(TasukiConfiguration configuration) {
-    this(configuration.links().temporalUi(), configuration.temporal().namespace());
+    this(
+        files(configuration)
+            .flatMap(_ -> configuration.console())
+            .map(console -> console.origin() + PATH)
+            .orElse(configuration.links().temporalUi()),
+        configuration.temporal().namespace());
   }
 
   public WebUi(String base, String namespace) {
@@ -17,6 +32,22 @@ public final class WebUi {
             + "/namespaces/"
             + encoded(namespace)
             + "/workflows/";
+  }
+
+  /**
+   * The archive of the Web UI's pages, which {@code tasuki server} writes and the starter serves.
+   * Empty unless Temporal is embedded and the console is on.
+   */
+  public static Optional<Path> files(TasukiConfiguration configuration) {
+    return configuration
+        .console()
+        .flatMap(_ -> configuration.temporal().database())
+        .map(database -> database.resolveSibling("temporal-ui.zip"));
+  }
+
+  /** Whether this value of {@code links.temporal-ui} can lead to a Web UI of that Temporal. */
+  public static boolean isAt(String link, TemporalSettings temporal) {
+    return temporal.database().isEmpty() || !link.equals(USUAL);
   }
 
   /** The tab that has Tasuki's summary and details. The Web UI has tabs only of an execution. */

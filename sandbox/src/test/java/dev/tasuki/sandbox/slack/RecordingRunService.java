@@ -72,7 +72,7 @@ final class RecordingRunService implements RunService {
   public synchronized StartAnswer start(Person person, StartRequest request, String id) {
     requestIds.add(id);
     starts.add(request);
-    return new StartAnswer(Views.RUN, false, new Links("t", "a"), List.of());
+    return new StartAnswer(Views.RUN, false, new Links("t", "a", Optional.empty()), List.of());
   }
 
   @Override
@@ -120,7 +120,9 @@ final class RecordingRunService implements RunService {
     beforePage.run();
     shown.add(run);
     return new RunPage(
-        run.equals(QUEUED) ? view.withLocks(List.of(LOCK)) : view, new Links("t", "a"), List.of());
+        run.equals(QUEUED) ? view.withLocks(List.of(LOCK)) : view,
+        new Links("t", "a", Optional.empty()),
+        List.of());
   }
 
   @Override
@@ -130,7 +132,7 @@ final class RecordingRunService implements RunService {
 
   @Override
   public StartAnswer rerun(Person person, String run) {
-    return new StartAnswer(run + "-again", false, new Links("t", "a"), List.of());
+    return new StartAnswer(run + "-again", false, new Links("t", "a", Optional.empty()), List.of());
   }
 
   @Override

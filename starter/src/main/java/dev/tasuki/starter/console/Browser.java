@@ -128,7 +128,9 @@ record Browser(HttpRequest<?> request, ConsoleSettings console) {
 
   /** Whether the script asks, to update a page that is open. */
   boolean polls() {
-    return request.getHeaders().contains("Tasuki-Live");
+    // Temporal's Web UI sends the second with each call.
+    return request.getHeaders().contains("Tasuki-Live")
+        || request.getHeaders().contains("Caller-Type");
   }
 
   FormValues query() {

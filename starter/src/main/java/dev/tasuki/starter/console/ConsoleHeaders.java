@@ -27,7 +27,13 @@ final class ConsoleHeaders {
 
   @ResponseFilter
   void restrict(MutableHttpResponse<?> response) {
-    HEADERS.forEach(response.getHeaders()::set);
+    // The pages of Temporal's Web UI bring a policy of their own.
+    HEADERS.forEach(
+        (name, value) -> {
+          if (!response.getHeaders().contains(name)) {
+            response.header(name, value);
+          }
+        });
     if (!response.getHeaders().contains(HttpHeaders.CACHE_CONTROL)) {
       response.header(HttpHeaders.CACHE_CONTROL, "no-store");
     }

@@ -104,6 +104,21 @@ public final class Visits {
     return posted(request, body, (browser, visit) -> respond(browser, visit, HttpStatus.OK, order));
   }
 
+  /** Answers a request that changes nothing with a page that is not made from a template. */
+  public MutableHttpResponse<?> serve(
+      HttpRequest<?> request, Function<Visit, MutableHttpResponse<?>> answer) {
+    Browser browser = browser(request);
+    return signedIn(
+        browser,
+        () -> FormValues.NONE,
+        visit -> {
+          if (request.getMethod() == HttpMethod.POST) {
+            browser.checkOwnForm();
+          }
+          return answer.apply(visit);
+        });
+  }
+
   private MutableHttpResponse<?> posted(
       HttpRequest<?> request,
       byte[] body,

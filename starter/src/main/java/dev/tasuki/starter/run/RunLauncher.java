@@ -9,9 +9,11 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.starter.run.listing.SearchableNamespace;
+import dev.tasuki.workflows.history.PublicParts;
 import dev.tasuki.workflows.run.RunAttributes;
 import dev.tasuki.workflows.run.RunInput;
 import dev.tasuki.workflows.run.RunTags;
+import io.temporal.client.WorkflowOptions;
 import io.temporal.common.SearchAttributes;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -61,10 +63,12 @@ public record RunLauncher(
               SearchAttributes attributes =
                   tags.map(of -> of.attributes(RunState.RUNNING))
                       .orElseGet(() -> RunAttributes.of(definition, record, start.severity()));
-              return temporal.start(
-                  definition.id(),
-                  RunOptions.of(definition, record, attributes, language),
-                  new RunInput(signed, pinned, announce && !start.quiet(), tags));
+              WorkflowOptions options =
+                  RunOptions.of(definition, record, attributes, links.console(), language);
+              RunInput input = new RunInput(signed, pinned, announce && !start.quiet(), tags);
+              return PublicParts.showing(
+                  RunOptions.publicForms(definition.id(), options, links.console(), language),
+                  () -> temporal.start(definition.id(), options, input));
             });
     if (started.fresh()) {
       try (LogFields _ = LogFields.ofRun(start.id(), definition.id(), start.target())) {

@@ -1,11 +1,13 @@
 package dev.tasuki.starter.run;
 
+import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.starter.text.MarkdownText;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.run.CurrentDetails;
 import dev.tasuki.workflows.run.LargeRuns;
 import dev.tasuki.workflows.run.TaskQueues;
 import dev.tasuki.workflows.run.memo.RunMemo;
@@ -14,6 +16,7 @@ import io.temporal.api.enums.v1.WorkflowIdReusePolicy;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.common.SearchAttributes;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -31,7 +34,12 @@ final class RunOptions {
    * @param attributes that the namespace has
    */
   static WorkflowOptions of(
-      RunbookDefinition runbook, StartRecord start, SearchAttributes attributes, Locale language) {
+      RunbookDefinition runbook,
+      StartRecord start,
+      SearchAttributes attributes,
+      ConsoleLinks console,
+      Locale language) {
+    String link = CurrentDetails.link(console, start.workflowId(), language).orElse("");
     return WorkflowOptions.newBuilder()
         .setWorkflowId(start.workflowId())
         .setTaskQueue(TaskQueues.DEFAULT)
@@ -39,10 +47,21 @@ final class RunOptions {
         .setWorkflowIdReusePolicy(WorkflowIdReusePolicy.WORKFLOW_ID_REUSE_POLICY_REJECT_DUPLICATE)
         .setStaticSummary(Bounded.line(runbook.title() + " · " + start.target().name(), SUMMARY))
         .setWorkflowTaskTimeout(LargeRuns.taskTimeout(runbook))
-        .setStaticDetails(details(runbook, start, language))
+        .setStaticDetails((details(runbook, start, language) + "\n\n" + link).strip())
         .setTypedSearchAttributes(attributes)
         .setMemo(RunMemo.of(runbook, start))
         .build();
+  }
+
+  /** By the summary and the details, what stands in their place while they are encrypted. */
+  static Map<String, String> publicForms(
+      String runbook, WorkflowOptions options, ConsoleLinks console, Locale language) {
+    StringBuilder details = new StringBuilder();
+    CurrentDetails.link(console, options.getWorkflowId(), language)
+        .ifPresent(link -> paragraph(details, link));
+    details.append(Text.of("temporal-ui.details.encrypted").in(language));
+    return Map.of(
+        options.getStaticSummary(), runbook, options.getStaticDetails(), details.toString());
   }
 
   private static String details(RunbookDefinition runbook, StartRecord start, Locale language) {

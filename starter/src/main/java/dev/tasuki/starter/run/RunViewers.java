@@ -24,6 +24,7 @@ import dev.tasuki.workflows.incident.IncidentRegister;
 import dev.tasuki.workflows.lock.LockWorkflow;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import jakarta.inject.Singleton;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Takes out of answers what is about runs that their reader may not view. */
@@ -48,6 +50,8 @@ public final class RunViewers {
   private static final Pattern RUN_ID =
       Pattern.compile(
           "(?<![\\w-])[a-z][a-z0-9-]*+:[a-z0-9-]++:[0a-z2-7]{10}(?::[\\w.\\[\\]-]*[\\w\\]])*+");
+
+  private static final Pattern CONTROL_ESCAPE = Pattern.compile("\\\\([bfnrt]|u\\p{XDigit}{4})");
 
   private final TemporalRuns temporal;
   private final ConfiguredTargets targets;
@@ -152,6 +156,34 @@ public final class RunViewers {
     return Stream.of(SwitchesWorkflow.TYPE, LockWorkflow.TYPE, BreakerWorkflow.TYPE)
             .noneMatch(workflow::startsWith)
         || text(person, value).equals(value);
+  }
+
+  /**
+   * Takes the ids of hidden runs out of the texts of one response, also if JSON or Markdown has
+   * escaped them.
+   *
+   * @param visible runs that the person is known to be allowed to view
+   */
+  public UnaryOperator<String> masking(Person person, Collection<String> visible) {
+    Map<String, Boolean> known = new HashMap<>();
+    visible.forEach(run -> known.put(run, true));
+    return text -> withoutIds(text, run -> known.computeIfAbsent(run, _ -> mayView(person, run)));
+  }
+
+  static String withoutIds(String text, Predicate<String> visible) {
+    String unescaped = CONTROL_ESCAPE.matcher(text).replaceAll(" ").replace("\\", "");
+    String shown = text;
+    for (String id :
+        RUN_ID.matcher(unescaped).results().map(MatchResult::group).distinct().toList()) {
+      if (!visible.test(id)) {
+        String escaped =
+            id.chars()
+                .mapToObj(c -> Pattern.quote(Character.toString(c)))
+                .collect(Collectors.joining("\\\\*"));
+        shown = shown.replaceAll(escaped + "(?!\\w|\\\\*:\\w)", HIDDEN);
+      }
+    }
+    return shown;
   }
 
   private Text text(Person person, Text text) {

@@ -3,6 +3,7 @@ package dev.tasuki.bench;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.workflows.payload.TasukiData;
+import dev.tasuki.workflows.run.CurrentDetails;
 import dev.tasuki.workflows.run.RunTags;
 import dev.tasuki.workflows.run.RunWatcher;
 import dev.tasuki.workflows.run.RunbookWorkflow;
@@ -15,9 +16,7 @@ import io.temporal.worker.Worker;
 import io.temporal.worker.WorkerFactoryOptions;
 import io.temporal.worker.WorkerOptions;
 import java.time.Duration;
-import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -102,7 +101,7 @@ final class Stage implements AutoCloseable {
         server.newWorker(
             TaskQueues.DEFAULT, place.limits().setDefaultDeadlockDetectionTimeout(30_000).build());
     RunbookWorkflow.register(
-        worker, KEYS.verifier(), RunWatcher.NOBODY, journal, false, Locale.ENGLISH, ZoneOffset.UTC);
+        worker, KEYS.verifier(), RunWatcher.NOBODY, journal, false, CurrentDetails.PLAIN);
     worker.registerWorkflowImplementationTypes(
         HandWrittenWorkflow.class, HandWrittenReads.InTurn.class);
     worker.registerActivitiesImplementations(

@@ -109,7 +109,7 @@ final class PayloadProofs {
   Failure failure(Throwable thrown, String workflow, Function<Failure, String> use, String call) {
     Failure plain = json.exceptionToFailure(thrown);
     Failure proven = writer(workflow, use.apply(plain), call).exceptionToFailure(thrown);
-    return keys.encrypt() ? proven : withMessages(proven, plain);
+    return keys.encrypt() && !PublicParts.isPublic(plain) ? proven : withMessages(proven, plain);
   }
 
   private static Failure withMessages(Failure proven, Failure plain) {
@@ -126,7 +126,7 @@ final class PayloadProofs {
       return value;
     }
     Payload labelled =
-        encryption.encrypted(value).toBuilder()
+        encryption.encrypted(value, PublicParts::of).toBuilder()
             .putMetadata(LABEL, ByteString.copyFromUtf8(Json.write(label)))
             .build();
     return labelled.toBuilder()

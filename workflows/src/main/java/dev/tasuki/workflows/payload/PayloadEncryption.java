@@ -11,9 +11,11 @@ import dev.tasuki.values.message.Text;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.common.converter.DataConverterException;
 import io.temporal.workflow.unsafe.WorkflowUnsafe;
+import java.util.Base64;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Encrypts a value together with its metadata, where {@code keys.history} says so.
@@ -25,18 +27,43 @@ public record PayloadEncryption(Optional<HistoryKeys> keys, Consumer<String> unk
   private static final String ENCODING = "binary/tasuki-encrypted";
   private static final String KEY = "tasuki-key";
 
+  /** In the metadata of a public form: the encrypted value that it stands for, in base64. */
+  private static final String WHOLE = "tasuki-encrypted";
+
   /** Where nobody is to be told of unknown keys. */
   public PayloadEncryption(Optional<HistoryKeys> keys) {
     this(keys, _ -> {});
   }
 
   public static boolean isEncrypted(Payload payload) {
-    return StoredPayload.encodingOf(payload).equals(ENCODING);
+    return StoredPayload.encodingOf(payload).equals(ENCODING) || payload.containsMetadata(WHOLE);
   }
 
-  /** For Temporal. */
-  public Payload encrypted(Payload value) {
-    return encryptedBy(HistoryKey::encrypt, value);
+  /**
+   * For Temporal.
+   *
+   * @param publicForm gives what Temporal's own tools may show in place of the value
+   */
+  public Payload encrypted(Payload value, Function<Payload, Optional<Payload>> publicForm) {
+    Payload whole = encryptedBy(HistoryKey::encrypt, value);
+    Optional<Payload> shown = isEncrypted(whole) ? publicForm.apply(value) : Optional.empty();
+    if (shown.isEmpty()) {
+      return whole;
+    }
+    byte[] text = Base64.getEncoder().encode(whole.toByteArray());
+    return shown.get().toBuilder().putMetadata(WHOLE, ByteString.copyFrom(text)).build();
+  }
+
+  private static Payload withoutPublicForm(Payload value) {
+    if (!value.containsMetadata(WHOLE)) {
+      return value;
+    }
+    try {
+      return Payload.parseFrom(
+          Base64.getDecoder().decode(value.getMetadataOrThrow(WHOLE).toByteArray()));
+    } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
+      throw new DataConverterException(e);
+    }
   }
 
   /** A replay writes each value again, and must not fill the store by it. */
@@ -57,10 +84,11 @@ public record PayloadEncryption(Optional<HistoryKeys> keys, Consumer<String> unk
         .build();
   }
 
-  Payload decrypted(Payload payload) {
-    if (!isEncrypted(payload)) {
-      return payload;
+  Payload decrypted(Payload value) {
+    if (!isEncrypted(value)) {
+      return value;
     }
+    Payload payload = withoutPublicForm(value);
     HistoryKey key = key(payload.getMetadataOrDefault(KEY, ByteString.EMPTY).toStringUtf8());
     Optional<byte[]> plain =
         WorkflowUnsafe.deadlockDetectorOff(() -> key.decrypt(payload.getData().toByteArray()));

@@ -22,7 +22,6 @@ import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.views.RunExcerpt;
-import dev.tasuki.workflows.interpreter.views.RunMarkdown;
 import dev.tasuki.workflows.lock.LockWorkflow;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import dev.tasuki.workflows.run.memo.WaitingMemo;
@@ -36,8 +35,6 @@ import io.temporal.workflow.SignalExternalWorkflowException;
 import io.temporal.workflow.Workflow;
 import io.temporal.workflow.unsafe.WorkflowUnsafe;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -70,8 +67,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   private final Continuations succession;
   private final Signatures signatures;
   private final RunWatcher watcher;
-  private final Locale language;
-  private final ZoneId zone;
+  private final CurrentDetails details;
   private final Started started;
   private final RunJournal journal;
   private Optional<RunOutcome> outcome = Optional.empty();
@@ -89,11 +85,9 @@ public final class RunbookWorkflow implements DynamicWorkflow {
       RunWatcher watcher,
       Function<Started, RunJournal> journalOf,
       boolean hasPayloadStore,
-      Locale language,
-      ZoneId zone) {
+      CurrentDetails details) {
     this.succession = new Continuations(hasPayloadStore);
-    this.language = language;
-    this.zone = zone;
+    this.details = details;
     this.signatures = signatures;
     this.watcher = watcher;
     started = Started.read(arguments, lines, waiting);
@@ -117,16 +111,13 @@ public final class RunbookWorkflow implements DynamicWorkflow {
    *     that a replay repeats asks it
    */
   public static void register(Worker worker, Verifier verifier) {
-    register(
-        worker, verifier, RunWatcher.NOBODY, Journal.NONE, false, Locale.ENGLISH, ZoneOffset.UTC);
+    register(worker, verifier, RunWatcher.NOBODY, Journal.NONE, false, CurrentDetails.PLAIN);
   }
 
   /**
    * The same, and the watcher hears of every run.
    *
-   * @param language of a run's page in the Temporal Web UI: Japanese for {@code ja}, otherwise
-   *     English
-   * @param zone of the times on that page
+   * @param details writes a run's page in the Temporal Web UI
    */
   public static void register(
       Worker worker,
@@ -134,8 +125,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
       RunWatcher watcher,
       Journal journal,
       boolean hasPayloadStore,
-      Locale language,
-      ZoneId zone) {
+      CurrentDetails details) {
     Signatures signatures = new Signatures(verifier, journal);
     worker.registerWorkflowImplementationFactory(
         RunbookWorkflow.class,
@@ -146,8 +136,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
                 watcher,
                 run -> new RunJournal(journal, verifier, run),
                 hasPayloadStore,
-                language,
-                zone),
+                details),
         WorkflowImplementationOptions.getDefaultInstance());
   }
 
@@ -169,8 +158,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
                   RunWatcher.NOBODY,
                   _ -> RunJournal.none(),
                   false,
-                  Locale.ENGLISH,
-                  ZoneOffset.UTC);
+                  CurrentDetails.PLAIN);
           views.accept(items -> run.started.noted(run.interpreter().viewWhenStopped(items)));
           return run;
         },
@@ -298,7 +286,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     RunExcerpt page = excerpt.of(lines.over(excerpt.view()));
     if (!shown.equals(Optional.of(page))) {
       shown = Optional.of(page);
-      Workflow.setCurrentDetails(RunMarkdown.of(page, language, zone));
+      Workflow.setCurrentDetails(details.of(Workflow.getInfo().getWorkflowType(), page));
     }
     fine.announcements().changed(excerpt.view());
     state.tellIncident(excerpt.view(), fine.interpreter()::view);

@@ -37,7 +37,6 @@ import io.temporal.worker.WorkerOptions;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -101,7 +100,7 @@ public abstract class OnTestServer {
 
   private static Worker register(Worker worker, Verifier verifier, Journal journal) {
     RunbookWorkflow.register(
-        worker, verifier, RunWatcher.NOBODY, journal, false, Locale.ENGLISH, ZoneOffset.UTC);
+        worker, verifier, RunWatcher.NOBODY, journal, false, CurrentDetails.PLAIN);
     worker.registerWorkflowImplementationTypes(FinalUpdate.class);
     FairLock.register(worker, Locale.ENGLISH);
     worker.registerActivitiesImplementations(new TestWatch());

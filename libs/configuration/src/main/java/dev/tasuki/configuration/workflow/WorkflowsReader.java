@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.declared.ActionOrigin;
 import dev.tasuki.catalogue.declared.DeclaredAction;
+import dev.tasuki.configuration.WebUi;
 import dev.tasuki.configuration.binding.Binder;
 import dev.tasuki.configuration.binding.CrossReferences;
 import dev.tasuki.configuration.binding.ValueForms;
@@ -91,7 +92,10 @@ public final class WorkflowsReader {
         temporal.access(),
         wholeResult,
         in.value("temporal-ui", ValueForms::baseUrl)
-            .or(() -> Optional.of(ownWebUi).filter(_ -> isOwnServer(temporal))),
+            .or(
+                () ->
+                    Optional.of(ownWebUi)
+                        .filter(link -> isOwnServer(temporal) && WebUi.isAt(link, own))),
         targets(in));
   }
 

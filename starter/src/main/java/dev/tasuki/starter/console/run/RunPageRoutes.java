@@ -150,7 +150,7 @@ final class RunPageRoutes {
         "run",
         new RunScreen(
             run,
-            configuration.temporal().database().isPresent() ? "" : page.links().temporal(),
+            page.links().temporal(),
             temporal.known(run.id()).incident(),
             run.open().approvals().stream()
                 .map(
