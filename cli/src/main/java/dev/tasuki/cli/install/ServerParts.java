@@ -186,7 +186,7 @@ final class ServerParts implements AutoCloseable {
     } catch (IOException | RunbookException e) {
       command
           .terminal()
-          .complain(command.text("cli.server.no-web-ui", files.get(), CauseText.message(e)));
+          .complain(command.text("cli.server.no-web-ui", files.get(), CauseText.ofFile(e)));
     }
   }
 

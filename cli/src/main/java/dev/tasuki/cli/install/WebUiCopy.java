@@ -16,7 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
@@ -32,12 +34,17 @@ import java.util.zip.ZipOutputStream;
 final class WebUiCopy {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-  /** A file or folder in the listing of a folder. */
-  private static final Pattern LISTED = Pattern.compile("(?<=<a href=\")[\\w-][\\w.-]*/?(?=\")");
+  /**
+   * The path of a file in a page, a script or a style sheet. Only those that are named are copied,
+   * because the program also holds tens of thousands from earlier versions of the UI.
+   */
+  private static final Pattern NAMED =
+      Pattern.compile("(?<=[\"'`(])(\\.\\.?|/?_app)/[\\w./-]+\\.[a-z]\\w+(?=[\"'`)?#])");
 
   private final HttpClient http;
   private final String site;
   private final ZipOutputStream archive;
+  private final Set<String> asked = new HashSet<>();
 
   private WebUiCopy(HttpClient http, String site, ZipOutputStream archive) {
     this.http = http;
@@ -64,10 +71,11 @@ final class WebUiCopy {
       }
       archive.setComment(source);
       WebUiCopy copy = new WebUiCopy(http, site, archive);
-      copy.file("", "index.html");
+      byte[] page = copy.file("", "index.html");
+      copy.file("_app/version.json", "_app/version.json");
       copy.file("favicon.ico", "favicon.ico");
       copy.file("api/v1/settings", "settings.json");
-      copy.folder("_app/");
+      copy.filesNamedIn("", page);
     } finally {
       Files.deleteIfExists(database);
       Files.deleteIfExists(database.resolveSibling(database.getFileName() + "-journal"));
@@ -102,33 +110,39 @@ final class WebUiCopy {
         "Web UI", program.command(arguments).redirectError(ProcessBuilder.Redirect.INHERIT));
   }
 
-  private void folder(String path) throws IOException, InterruptedException {
-    List<String> names =
-        LISTED.matcher(new String(get(path), UTF_8)).results().map(MatchResult::group).toList();
-    if (names.isEmpty()) {
-      throw new IOException("GET " + site + path + ": []");
-    }
-    for (String name : names) {
-      if (name.endsWith("/")) {
-        folder(path + name);
-      } else {
-        file(path + name, path + name);
+  private void filesNamedIn(String path, byte[] content) throws IOException, InterruptedException {
+    for (MatchResult found : NAMED.matcher(new String(content, UTF_8)).results().toList()) {
+      String from = found.group().startsWith(".") ? "/" + path : "/";
+      String named = URI.create(from).resolve(found.group()).getPath().substring(1);
+      if (!named.startsWith("_app/") || !asked.add(named)) {
+        continue;
+      }
+      HttpResponse<byte[]> answer = get(named);
+      // A script also has texts that only look like paths.
+      if (answer.statusCode() != 404) {
+        byte[] file = keep(named, answer);
+        if (named.endsWith(".js") || named.endsWith(".css")) {
+          filesNamedIn(named, file);
+        }
       }
     }
   }
 
-  private void file(String path, String name) throws IOException, InterruptedException {
-    archive.putNextEntry(new ZipEntry(name));
-    archive.write(get(path));
+  private byte[] file(String path, String name) throws IOException, InterruptedException {
+    return keep(name, get(path));
   }
 
-  private byte[] get(String path) throws IOException, InterruptedException {
-    HttpRequest request = HttpRequest.newBuilder(URI.create(site + path)).build();
-    HttpResponse<byte[]> answer =
-        Http.send(http, request, HttpResponse.BodyHandlers.ofByteArray(), PATIENCE);
+  private byte[] keep(String name, HttpResponse<byte[]> answer) throws IOException {
     if (answer.statusCode() != 200) {
-      throw new IOException("GET " + site + path + ": " + answer.statusCode());
+      throw new IOException("GET " + answer.uri() + ": " + answer.statusCode());
     }
+    archive.putNextEntry(new ZipEntry(name));
+    archive.write(answer.body());
     return answer.body();
+  }
+
+  private HttpResponse<byte[]> get(String path) throws IOException, InterruptedException {
+    HttpRequest request = HttpRequest.newBuilder(URI.create(site + path)).build();
+    return Http.send(http, request, HttpResponse.BodyHandlers.ofByteArray(), PATIENCE);
   }
 }

@@ -98,7 +98,7 @@ final class WebUiCalls {
 
   /** The path with a star for every second part, which is a name. */
   private String shape(List<String> path) {
-    if (path.size() > 1 && !path.get(1).equals(namespace)) {
+    if (path.contains("") || (path.size() > 1 && !path.get(1).equals(namespace))) {
       throw notShown();
     }
     StringBuilder shape = new StringBuilder(path.getFirst());

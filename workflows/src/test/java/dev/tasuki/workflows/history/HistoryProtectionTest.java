@@ -10,11 +10,16 @@ import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.signature.HistoryKeys;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.handler.InWorkflow;
 import dev.tasuki.workflows.payload.TasukiData;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.api.common.v1.Payloads;
+import io.temporal.api.sdk.v1.WorkflowMetadata;
 import io.temporal.common.converter.DataConverter;
 import io.temporal.common.converter.DataConverterException;
+import io.temporal.common.converter.DefaultDataConverter;
+import io.temporal.common.converter.RawValue;
 import io.temporal.payload.context.WorkflowSerializationContext;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +28,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,6 +91,58 @@ final class HistoryProtectionTest {
             data, value.toBuilder().putMetadata(name, ByteString.copyFromUtf8(rubbish)).build());
       }
     }
+  }
+
+  @Test
+  void aSummaryHasAPublicFormOnlyDuringItsStart() {
+    DataConverter data = data("a", true, OLD);
+    Payloads sent =
+        PublicParts.showing(
+            Map.of("Refund of shop", "refund"),
+            () -> data.toPayloads("Refund of shop", "a reason").orElseThrow());
+
+    assertThat(sent.getPayloads(0).getData().toStringUtf8()).isEqualTo("\"refund\"");
+    assertThat(sent.toString()).doesNotContain("Refund", "a reason");
+    assertThat(read(data, sent.getPayloads(0))).isEqualTo("Refund of shop");
+    assertUnproven(
+        data, sent.getPayloads(0).toBuilder().setData(ByteString.copyFromUtf8("\"x\"")).build());
+    assertThat(data.toPayload("Refund of shop").orElseThrow().toString()).doesNotContain("refund");
+  }
+
+  @Test
+  void onlyTheFirstLineOfARunsCurrentDetailsIsReadWithoutTheKey() {
+    String details = PublicParts.currentDetails("refund", "waiting", "a reason\n\nand more");
+    Payload ofRun = currentDetails("refund", details);
+
+    assertThat(
+            TasukiData.json()
+                .fromPayload(ofRun, WorkflowMetadata.class, WorkflowMetadata.class)
+                .getCurrentDetails())
+        .isEqualTo("`refund` · waiting");
+    assertThat(ofRun.toString()).doesNotContain("a reason");
+    assertThat(protection(true, OLD).hidden(ofRun).orElseThrow().open().get().toString())
+        .contains("a reason");
+    assertThat(currentDetails("tasuki-lock", details).toString()).doesNotContain("waiting");
+  }
+
+  /** As the SDK answers the Web UI's query. */
+  private Payload currentDetails(String type, String details) {
+    WorkflowMetadata.Builder whole = WorkflowMetadata.newBuilder().setCurrentDetails(details);
+    whole.getDefinitionBuilder().setType(type);
+    Payload plain = DefaultDataConverter.STANDARD_INSTANCE.toPayload(whole.build()).orElseThrow();
+    return data("a", true, OLD).toPayloads(new RawValue(plain)).orElseThrow().getPayloads(0);
+  }
+
+  @Test
+  void ofAllFailuresOnlyTheRefusalOfAForeignStartIsReadWithoutTheKey() {
+    DataConverter data = data("a", true, OLD);
+    Function<Text, String> shown =
+        why ->
+            data.exceptionToFailure(InWorkflow.refusal(RunbookError.USAGE_WRONG, why)).getMessage();
+
+    assertThat(shown.apply(Text.of("start.invalid-input")))
+        .contains("cannot be started from Temporal");
+    assertThat(shown.apply(Text.literal("a reason"))).isEqualTo("Encoded failure");
   }
 
   @Test

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.e2e.console.Visitor;
 import dev.tasuki.e2e.documents.OtherPrograms;
 import dev.tasuki.processes.Await;
 import dev.tasuki.processes.ChildProcess;
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -32,6 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code tasuki server} is killed while an API that has made a change withholds its answer. */
 final class KilledServerIT {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final String READER = "tsk_" + "r".repeat(43);
+  private static final String OUTSIDER = "tsk_" + "o".repeat(43);
 
   private final SortedMap<String, String> environment = new TreeMap<>(SharedRelease.VARIABLES);
   private final List<String> changes = new CopyOnWriteArrayList<>();
@@ -60,12 +64,27 @@ final class KilledServerIT {
       try (ChildProcess server = serve("restarted")) {
         await(run, () -> askedAgain);
         await(run, () -> tasuki("show " + run).text().contains("[done]"));
+        readInTheWebUi(run);
         killAndAwaitItsParts(server);
       }
       assertThat(changes).containsExactly("{\"enabled\":false}");
     } finally {
       flags.stop(0);
     }
+  }
+
+  private void readInTheWebUi(String run) {
+    String origin = Objects.requireNonNull(environment.get("TASUKI_SERVER"));
+    ServedWebUi webUi = new ServedWebUi(origin, run);
+    webUi.assertOnlyRead(signInLink(origin, READER));
+    webUi.assertHiddenFrom(signInLink(origin, OUTSIDER));
+    webUi.assertReadInBrowser(signInLink(origin, READER));
+  }
+
+  private static String signInLink(String origin, String token) {
+    Visitor.Seen made =
+        new Visitor(origin).post("/api/v1/sign-in-links", "", "Authorization", "Bearer " + token);
+    return Json.read(made.html(), JsonNode.class).required("url").asText();
   }
 
   private void await(String run, BooleanSupplier condition) {
@@ -104,12 +123,22 @@ final class KilledServerIT {
             shipped: []
             runbooks: [runbooks]
             people:
-              members: { aiko: {} }
-              groups: { "@platform-sre": [aiko] }
+              members:
+                aiko: {}
+                ren: { tokens: [{ hash: "%s", expires: "2999-01-01" }] }
+                omar: { tokens: [{ hash: "%s", expires: "2999-01-01" }] }
+              groups: { "@platform-sre": [aiko, ren] }
+            console: { enabled: true }
             policy:
-              may: [{ verbs: [execute], who: ["@platform-sre"] }]
+              may: [{ verbs: [execute, view], who: ["@platform-sre"] }]
             """
-                .formatted(Ports.free(), port, Ports.free(), Ports.free()));
+                .formatted(
+                    Ports.free(),
+                    port,
+                    Ports.free(),
+                    Ports.free(),
+                    Json.digestOfText(READER),
+                    Json.digestOfText(OUTSIDER)));
     Files.writeString(
         Files.createDirectory(folder.resolve("runbooks")).resolve("flag-off.yaml"), shown.get(1));
     Files.createSymbolicLink(

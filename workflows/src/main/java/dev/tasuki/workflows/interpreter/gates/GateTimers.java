@@ -35,7 +35,7 @@ final class GateTimers {
     GateMemory gate = run.gate(node);
     Duration time = time(node);
     gate.expires = Optional.of(run.now.plus(time));
-    start(node, Purpose.GATE_REMINDER, time.dividedBy(2), " is called to mind");
+    start(node, Purpose.GATE_REMINDER, time.dividedBy(2), " gets a reminder");
   }
 
   /** Only one timer runs at a time, because each adds two events to the history. */
