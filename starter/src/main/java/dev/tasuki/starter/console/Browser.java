@@ -126,7 +126,7 @@ record Browser(HttpRequest<?> request, ConsoleSettings console) {
     return new RunbookException(RunbookError.NOT_ALLOWED, Text.of("console.foreign-form"));
   }
 
-  /** Whether the script asks, to update a page that is open. */
+  /** Whether a script asks, to update a page that is open. */
   boolean polls() {
     // Temporal's Web UI sends the second with each call.
     return request.getHeaders().contains("Tasuki-Live")

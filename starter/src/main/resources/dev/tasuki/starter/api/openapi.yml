@@ -1118,6 +1118,7 @@ components:
       properties:
         temporal: { type: string }
         api: { type: string }
+        console: { type: string }
     Target:
       type: object
       required: [name, kind, account, region, environment, owner]

@@ -17,6 +17,12 @@ record ServedWebUi(String origin, String run) {
   void assertReadInBrowser(String signInLink) {
     try (Chromium browser = Chromium.start(Chromium.needed(), 1280, 1000)) {
       Page page = browser.page();
+      // Without this cookie, the first page would reload itself in the browser's zone.
+      page.open(origin + ConsoleLinks.ROOT + "/assets/console.css");
+      page.await("is at the console", "location.pathname.endsWith('.css')");
+      var _ =
+          page.evaluate(
+              "document.cookie = `tasuki-zone=${Intl.DateTimeFormat().resolvedOptions().timeZone}; path=/console`");
       page.open(signInLink);
       click(page, "form button");
       page.await("is signed in", "location.pathname === '/console'");
