@@ -326,7 +326,7 @@ public final class ConfigurationReader {
 
   private static Links links(Binder in, Listen starter) {
     return new Links(
-        in.value("temporal-ui", ValueForms::baseUrl).orElse(WebUi.USUAL),
+        in.value("temporal-ui", ValueForms::baseUrl).orElse(TemporalSettings.USUAL_WEB_UI),
         in.value("starter", ValueForms::baseUrl).orElse("http://localhost:" + starter.port()));
   }
 

@@ -1,7 +1,6 @@
 package dev.tasuki.configuration;
 
 import dev.tasuki.configuration.console.ConsoleLinks;
-import dev.tasuki.configuration.temporal.TemporalSettings;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -11,9 +10,6 @@ import java.util.Optional;
 public final class WebUi {
   /** Where the starter serves the Web UI of the embedded Temporal. */
   public static final String PATH = ConsoleLinks.ROOT + "/temporal";
-
-  /** The default of {@code links.temporal-ui}, where an embedded Temporal does not listen. */
-  public static final String USUAL = "http://localhost:8233";
 
   private final String runs;
 
@@ -43,11 +39,6 @@ public final class WebUi {
         .console()
         .flatMap(_ -> configuration.temporal().database())
         .map(database -> database.resolveSibling("temporal-ui.zip"));
-  }
-
-  /** Whether this value of {@code links.temporal-ui} can lead to a Web UI of that Temporal. */
-  public static boolean isAt(String link, TemporalSettings temporal) {
-    return temporal.database().isEmpty() || !link.equals(USUAL);
   }
 
   /** The tab that has Tasuki's summary and details. The Web UI has tabs only of an execution. */

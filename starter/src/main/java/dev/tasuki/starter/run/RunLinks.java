@@ -32,7 +32,7 @@ public final class RunLinks {
       // Its reader has the console for the details, and comes for the history.
       return webUi.of(id);
     }
-    return WebUi.isAt(configuration.links().temporalUi(), configuration.temporal())
+    return configuration.temporal().mayHaveWebUiAt(configuration.links().temporalUi())
         ? webUi.details(id, execution)
         : "";
   }

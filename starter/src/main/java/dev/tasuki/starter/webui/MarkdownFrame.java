@@ -19,8 +19,15 @@ final class MarkdownFrame {
           + " frame-ancestors 'self';"
           + " sandbox allow-same-origin allow-popups allow-popups-to-escape-sandbox";
 
-  private static final String PAGE =
-      """
+  private MarkdownFrame() {}
+
+  /** Only as a frame: a link must not show its author's text as a page of the console. */
+  static MutableHttpResponse<?> of(HttpRequest<?> request, FormValues query) {
+    if (!request.getHeaders().findFirst("Sec-Fetch-Dest").orElse("iframe").equals("iframe")) {
+      return HttpResponse.notFound();
+    }
+    String html =
+        """
       <!DOCTYPE html>
       <meta charset="utf-8">
       <base target="_blank">
@@ -33,20 +40,11 @@ final class MarkdownFrame {
         pre { white-space: pre-wrap }
       </style>
       <main>%s</main>
-      """;
-
-  private MarkdownFrame() {}
-
-  /** Only as a frame: a link must not show its author's text as a page of the console. */
-  static MutableHttpResponse<?> of(HttpRequest<?> request, FormValues query) {
-    if (!request.getHeaders().findFirst("Sec-Fetch-Dest").orElse("iframe").equals("iframe")) {
-      return HttpResponse.notFound();
-    }
-    String html =
-        PAGE.formatted(
-            query.get("theme").equals("dark") ? "dark" : "light",
-            query.get("compact").equals("true") ? "0" : "1rem",
-            RENDERER.render(PARSER.parse(query.get("content"))));
+      """
+            .formatted(
+                query.get("theme").equals("dark") ? "dark" : "light",
+                query.get("compact").equals("true") ? "0" : "1rem",
+                RENDERER.render(PARSER.parse(query.get("content"))));
     return HttpResponse.ok(html.getBytes(StandardCharsets.UTF_8))
         .contentType("text/html; charset=utf-8")
         .header("Content-Security-Policy", POLICY)

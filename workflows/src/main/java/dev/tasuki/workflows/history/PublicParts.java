@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.handler.InWorkflow;
 import dev.tasuki.workflows.payload.TasukiData;
+import dev.tasuki.workflows.run.CurrentDetails;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.api.failure.v1.Failure;
 import io.temporal.api.sdk.v1.WorkflowMetadata;
@@ -21,7 +22,6 @@ public final class PublicParts {
   private static final ScopedValue<Map<Payload, Payload>> INSTEAD = ScopedValue.newInstance();
   private static final DataConverter JSON = TasukiData.json();
   private static final String CURRENT_DETAILS = WorkflowMetadata.getDescriptor().getFullName();
-  private static final String PARAGRAPH = "\n\n";
 
   private PublicParts() {}
 
@@ -36,15 +36,6 @@ public final class PublicParts {
     return ScopedValue.where(INSTEAD, values).call(call::get);
   }
 
-  /**
-   * Joins the current details of a run.
-   *
-   * @param shown one line of Markdown, which is not encrypted
-   */
-  public static String currentDetails(String runbook, String shown, String encrypted) {
-    return heading(runbook) + shown + PARAGRAPH + encrypted;
-  }
-
   /** What is shown in place of a value; empty for nearly all. */
   static Optional<Payload> of(Payload value) {
     if (value.containsMetadata("messageType")
@@ -55,10 +46,8 @@ public final class PublicParts {
   }
 
   private static Optional<Payload> of(WorkflowMetadata whole) {
-    String first = whole.getCurrentDetails().split(PARAGRAPH, 2)[0];
-    return first.startsWith(heading(whole.getDefinition().getType()))
-        ? Optional.of(payload(WorkflowMetadata.newBuilder().setCurrentDetails(first).build()))
-        : Optional.empty();
+    return CurrentDetails.publicLine(whole.getDefinition().getType(), whole.getCurrentDetails())
+        .map(line -> payload(WorkflowMetadata.newBuilder().setCurrentDetails(line).build()));
   }
 
   /** Whether it is the refusal of a start that no starter made, which holds no data. */
@@ -69,10 +58,6 @@ public final class PublicParts {
             .equals(
                 InWorkflow.refusal(RunbookError.USAGE_WRONG, Text.of("start.invalid-input"))
                     .getOriginalMessage());
-  }
-
-  private static String heading(String runbook) {
-    return "`" + runbook + "` · ";
   }
 
   private static Payload payload(Object value) {

@@ -4,7 +4,6 @@ import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.run.RunStatus;
 import dev.tasuki.values.message.Text;
-import dev.tasuki.workflows.history.PublicParts;
 import dev.tasuki.workflows.interpreter.views.RunExcerpt;
 import dev.tasuki.workflows.interpreter.views.RunMarkdown;
 import java.time.ZoneId;
@@ -23,6 +22,8 @@ public record CurrentDetails(Locale language, ZoneId zone, ConsoleLinks console)
   public static final CurrentDetails PLAIN =
       new CurrentDetails(Locale.ENGLISH, ZoneOffset.UTC, ConsoleLinks.OFF);
 
+  private static final String PARAGRAPH = "\n\n";
+
   /** The Markdown that leads to a run's page in the console; empty while the console is off. */
   public static Optional<String> link(ConsoleLinks console, String run, Locale language) {
     return console.run(run).map(url -> Text.of("temporal-ui.console", url).in(language));
@@ -31,9 +32,20 @@ public record CurrentDetails(Locale language, ZoneId zone, ConsoleLinks console)
   String of(String runbook, RunExcerpt excerpt) {
     RunView view = excerpt.view();
     String link = link(console, view.id(), language).map(it -> " · " + it).orElse("");
-    return PublicParts.currentDetails(
-        runbook,
-        RunStatus.of(view, language).words() + link,
-        RunMarkdown.of(excerpt, language, zone));
+    return heading(runbook)
+        + RunStatus.of(view, language).words()
+        + link
+        + PARAGRAPH
+        + RunMarkdown.of(excerpt, language, zone);
+  }
+
+  /** The first line of a run's details, which is not encrypted; empty for other workflows. */
+  public static Optional<String> publicLine(String workflowType, String details) {
+    return Optional.of(details.split(PARAGRAPH, 2)[0])
+        .filter(first -> first.startsWith(heading(workflowType)));
+  }
+
+  private static String heading(String runbook) {
+    return "`" + runbook + "` · ";
   }
 }

@@ -111,7 +111,7 @@ final class HistoryProtectionTest {
 
   @Test
   void onlyTheFirstLineOfARunsCurrentDetailsIsReadWithoutTheKey() {
-    String details = PublicParts.currentDetails("refund", "waiting", "a reason\n\nand more");
+    String details = "`refund` · waiting\n\na reason\n\nand more";
     Payload ofRun = currentDetails("refund", details);
 
     assertThat(

@@ -17,4 +17,12 @@ public record TemporalSettings(
   public TemporalSettings(String address, String namespace) {
     this(address, namespace, TemporalAccess.OPEN);
   }
+
+  /** The default of {@code links.temporal-ui}, where an embedded Temporal does not listen. */
+  public static final String USUAL_WEB_UI = "http://localhost:8233";
+
+  /** Whether this value of {@code links.temporal-ui} can lead to a Web UI of this Temporal. */
+  public boolean mayHaveWebUiAt(String link) {
+    return database.isEmpty() || !link.equals(USUAL_WEB_UI);
+  }
 }

@@ -8,7 +8,6 @@ import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.declared.ActionOrigin;
 import dev.tasuki.catalogue.declared.DeclaredAction;
-import dev.tasuki.configuration.WebUi;
 import dev.tasuki.configuration.binding.Binder;
 import dev.tasuki.configuration.binding.CrossReferences;
 import dev.tasuki.configuration.binding.ValueForms;
@@ -95,7 +94,7 @@ public final class WorkflowsReader {
             .or(
                 () ->
                     Optional.of(ownWebUi)
-                        .filter(link -> isOwnServer(temporal) && WebUi.isAt(link, own))),
+                        .filter(link -> isOwnServer(temporal) && own.mayHaveWebUiAt(link))),
         targets(in));
   }
 
