@@ -141,7 +141,7 @@ final class RunWatch {
   private String link(RunPage page) {
     String files =
         page.files() ? Text.of("cli.files.hint", page.view().id()).in(language) + "\n" : "";
-    return "\n" + files + Text.of("cli.links", page.links().temporal()).in(language) + "\n";
+    return "\n" + files + LinkLines.of(page.links(), language);
   }
 
   private void pause() {

@@ -82,7 +82,7 @@ final class RecordingRunService implements RunService {
   public synchronized StartAnswer start(Person person, StartRequest request, String id) {
     requestIds.add(id);
     starts.add(request);
-    return new StartAnswer(Views.RUN, false, new Links("t", "a"), List.of());
+    return new StartAnswer(Views.RUN, false, new Links("t", "a", Optional.empty()), List.of());
   }
 
   @Override
@@ -175,7 +175,9 @@ final class RecordingRunService implements RunService {
     beforePage.run();
     shown.add(run);
     return new RunPage(
-        run.equals(QUEUED) ? view.withLocks(List.of(LOCK)) : view, new Links("t", "a"), List.of());
+        run.equals(QUEUED) ? view.withLocks(List.of(LOCK)) : view,
+        new Links("t", "a", Optional.empty()),
+        List.of());
   }
 
   @Override
@@ -185,7 +187,7 @@ final class RecordingRunService implements RunService {
 
   @Override
   public StartAnswer rerun(Person person, String run) {
-    return new StartAnswer(run + "-again", false, new Links("t", "a"), List.of());
+    return new StartAnswer(run + "-again", false, new Links("t", "a", Optional.empty()), List.of());
   }
 
   @Override

@@ -91,7 +91,10 @@ public final class WorkflowsReader {
         temporal.access(),
         wholeResult,
         in.value("temporal-ui", ValueForms::baseUrl)
-            .or(() -> Optional.of(ownWebUi).filter(_ -> isOwnServer(temporal))),
+            .or(
+                () ->
+                    Optional.of(ownWebUi)
+                        .filter(link -> isOwnServer(temporal) && own.mayHaveWebUiAt(link))),
         targets(in));
   }
 
