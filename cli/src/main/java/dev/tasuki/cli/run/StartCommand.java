@@ -1,5 +1,6 @@
 package dev.tasuki.cli.run;
 
+import dev.tasuki.cli.Api;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
@@ -7,7 +8,6 @@ import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Text;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -101,6 +101,10 @@ record BodyFields(ObjectNode node) {
     if (raw == Optional.class && holds(type, Integer.class)) {
       return find(name, JsonNode::isInt, Text.of("expected.whole")).map(JsonNode::asInt);
     }
+    if (raw == Optional.class && holds(type, Long.class)) {
+      return find(name, it -> it.isInt() || it.isLong(), Text.of("expected.whole"))
+          .map(JsonNode::asLong);
+    }
     if (raw == Optional.class) {
       return text(name).map(text -> holds(type, Instant.class) ? moment(name, text) : text);
     }

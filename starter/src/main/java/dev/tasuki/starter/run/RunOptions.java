@@ -1,8 +1,8 @@
 package dev.tasuki.starter.run;
 
+import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.protocol.start.StartRules;
 import dev.tasuki.record.Target;
-import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.StartRecord;

@@ -1038,12 +1038,13 @@ components:
       type: object
       additionalProperties: false
       required: [action]
-      description: "Exactly one of run, target and everything."
+      description: "Exactly one of run, target, everything and failover."
       properties:
         action: { type: string, enum: [pause, resume] }
         run: { type: string, description: "The full id, or a prefix of its last part." }
         target: { type: string, description: "Name of a cluster or account." }
         everything: { type: boolean, default: false, description: "The kill switch. Resuming needs two users." }
+        failover: { type: integer, format: int64, description: "Only to resume: confirms the failover with this version." }
         reason: { type: string, maxLength: 1000, description: "Required to pause." }
         clickId: { $ref: "#/components/schemas/ClickId" }
     FreezeRequest:

@@ -24,7 +24,11 @@ final class ApiAuthenticationTest {
         Files.readAllLines(Path.of("src/main/resources/dev/tasuki/starter/api/openapi.yml"))) {
       String key = line.strip().replace(":", "");
       if (line.startsWith("  /")) {
-        path = key.replace("{id}", "ID").replace("{log}", "LOG").replace("{name}", "NAME").replace("{file}", "FILE");
+        path =
+            key.replace("{id}", "ID")
+                .replace("{log}", "LOG")
+                .replace("{name}", "NAME")
+                .replace("{file}", "FILE");
       } else if (path.startsWith("/api")
           && ApiAuthentication.isForClients(key.toUpperCase(Locale.ROOT), path)) {
         open.add(key.toUpperCase(Locale.ROOT) + " " + path);

@@ -48,6 +48,7 @@ final class RecordSchemas {
           int.class, "integer",
           Integer.class, "integer",
           long.class, "integer",
+          Long.class, "integer",
           double.class, "number");
   private static final Map<Class<?>, String> FORMATS =
       Map.of(Instant.class, "date-time", Duration.class, "duration");
@@ -98,11 +99,12 @@ final class RecordSchemas {
 
   private static ObjectNode scalar(Class<?> type, JsonNode written) {
     ObjectNode schema = typed(SCALARS.getOrDefault(type, ""), written);
+    boolean wide = type == long.class || type == Long.class;
     if (FORMATS.containsKey(type)) {
       schema.put("format", FORMATS.get(type));
-    } else if (type == long.class && !schema.equals(written)) {
+    } else if (wide && !schema.equals(written)) {
       schema.put("format", "int64");
-    } else if (type != long.class) {
+    } else if (!wide) {
       schema.remove("format");
     }
     return schema;

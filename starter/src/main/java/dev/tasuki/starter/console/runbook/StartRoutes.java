@@ -184,7 +184,10 @@ final class StartRoutes {
         new RunbookScreen(
             runbook,
             startable.risk(),
-            FlowNode.of(PlannedSteps.of(pinned, KnownText.beforeAnyStart(words.language()).within(pinned.definition()))),
+            FlowNode.of(
+                PlannedSteps.of(
+                    pinned,
+                    KnownText.beforeAnyStart(words.language()).within(pinned.definition()))),
             Optional.of(drill ? form.carrying("drill", true) : form).filter(_ -> choices.any()),
             repeated,
             activities.of(visit, id)));

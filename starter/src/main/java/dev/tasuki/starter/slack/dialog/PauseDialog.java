@@ -18,7 +18,11 @@ record PauseDialog(RunService service) {
   private static final String PAUSE = UserCommand.PAUSE.words();
 
   SlackReply typed(PersonRequest visit, TypedCommand typed) {
-    typed.allow("reason", "target", "all", "failover");
+    if (typed.verb().equals(PAUSE)) {
+      typed.allow("reason", "target", "all");
+    } else {
+      typed.allow("reason", "target", "all", "failover");
+    }
     SwitchRequest request = request(visit, typed, typed.reason(1));
     return typed.verb().equals(PAUSE) && request.reason().isEmpty()
         ? pauseForm(visit, typed.text())

@@ -27,7 +27,6 @@ import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.plan.Plans;
 import dev.tasuki.starter.text.ParameterText;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.MomentText;
 import java.time.Instant;
 import java.util.ArrayList;

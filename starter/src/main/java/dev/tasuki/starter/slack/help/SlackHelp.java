@@ -67,7 +67,12 @@ public final class SlackHelp {
                   "pause RUN REASON",
                   "pause --target TARGET --reason TEXT",
                   "pause --all --reason TEXT"),
-              usage("resume", "resume RUN", "resume --target TARGET", "resume --all"),
+              usage(
+                  "resume",
+                  "resume RUN",
+                  "resume --target TARGET",
+                  "resume --all",
+                  "resume --failover VERSION"),
               usage("freezes", "freezes"),
               usage(
                   "freezes-declare",

@@ -55,7 +55,7 @@ final class Responder {
 
   /** The command that approves a run's open request. */
   static String approval(RunView view) {
-    return "approve " + request(view) + " --confirm none";
+    return "approve " + request(view) + " --confirm " + view.runbook();
   }
 
   private static String request(RunView view) {
