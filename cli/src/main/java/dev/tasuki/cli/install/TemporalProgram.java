@@ -69,7 +69,7 @@ public record TemporalProgram(Path path, String server) {
       throw new CliException(ExitCode.CANNOT_REACH, command.text("cli.server.no-temporal", PINNED));
     }
     if (fetchFailed) {
-      command.terminal().complain(command.text("cli.server.other-temporal"));
+      command.terminal().complain(command.text("cli.server.installed-temporal"));
     }
     return found;
   }

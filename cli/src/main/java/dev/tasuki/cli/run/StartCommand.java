@@ -69,7 +69,7 @@ public final class StartCommand extends NewRunCommand {
     text.append('\n').append(LinkLines.of(answer.links(), language));
     answer.warning().ifPresent(why -> text.append(TerminalText.line(why)).append('\n'));
     if (!answer.open().isEmpty()) {
-      text.append(Text.of("cli.start.open").in(language)).append('\n');
+      text.append(Text.of("cli.start.open", answer.target()).in(language)).append('\n');
       answer.open().forEach(line -> text.append("  ").append(TerminalText.line(line)).append('\n'));
     }
     text.append(Text.of("cli.start.next", answer.id()).in(language)).append('\n');

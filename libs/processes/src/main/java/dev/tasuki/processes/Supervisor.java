@@ -82,8 +82,20 @@ public final class Supervisor implements AutoCloseable {
   /** Restarts the parts whose delay has passed, and returns the failures since the last call. */
   public synchronized List<PartFailure> restartCrashed() {
     List<PartFailure> failures = new ArrayList<>();
-    parts.values().forEach(part -> part.restartIfDue().ifPresent(failures::add));
+    if (!isExiting()) {
+      parts.values().forEach(part -> part.restartIfDue().ifPresent(failures::add));
+    }
     return failures;
+  }
+
+  /** Ctrl-C ends the parts together with this process, which is no crash. */
+  private static boolean isExiting() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+      return false;
+    } catch (IllegalStateException shuttingDown) {
+      return true;
+    }
   }
 
   /** Waits for the first crash of a part, for a caller that wants no restarts. */

@@ -13,4 +13,4 @@ import java.time.Instant;
  */
 @SignedAs("DelayedStartRecord")
 public record DelayedStartRecord(
-    String run, String requester, Instant at, String key, String request) {}
+    String run, String requester, Instant requestedAt, Instant at, String key, String request) {}

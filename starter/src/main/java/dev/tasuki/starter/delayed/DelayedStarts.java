@@ -128,7 +128,8 @@ public final class DelayedStarts {
                 Optional.of(allowed.target().name()).filter(it -> !it.equals(Target.none().name())),
                 allowed.runbook().pin().digest());
     DelayedStartRecord order =
-        new DelayedStartRecord(wanted.run(), requester, wanted.at(), key, Json.write(pinned));
+        new DelayedStartRecord(
+            wanted.run(), requester, clock.instant(), wanted.at(), key, Json.write(pinned));
     if (temporal.add(wanted, signer.sign(order))) {
       record(requester, "start --at " + wanted.at(), wanted);
       return wanted;

@@ -8,6 +8,7 @@ import dev.tasuki.protocol.api.DelayedStart;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.notice.Notice;
 import dev.tasuki.protocol.notice.OwnerNotice;
+import dev.tasuki.protocol.standing.StandingRegistry;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
@@ -22,7 +23,9 @@ import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.schedule.ScheduleNotices;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.standing.TemporalStanding;
 import io.temporal.activity.Activity;
+import io.temporal.client.WorkflowClient;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
@@ -43,6 +46,7 @@ public final class DueStarts implements DelayedStartWorkflow.Steps {
   private final Runs runs;
   private final ClientStarts starts;
   private final LostRuns lost;
+  private final StandingRegistry registry;
   private final Memories memories;
   private final Audit audit;
   private final Clock clock;
@@ -52,6 +56,7 @@ public final class DueStarts implements DelayedStartWorkflow.Steps {
       Runs runs,
       ClientStarts starts,
       LostRuns lost,
+      WorkflowClient client,
       Memories memories,
       Audit audit,
       Clock clock) {
@@ -59,6 +64,7 @@ public final class DueStarts implements DelayedStartWorkflow.Steps {
     this.runs = runs;
     this.starts = starts;
     this.lost = lost;
+    this.registry = new TemporalStanding(client, configuration.worker().restoredAt());
     this.memories = memories;
     this.audit = audit;
     this.clock = clock;
@@ -103,6 +109,10 @@ public final class DueStarts implements DelayedStartWorkflow.Steps {
     boolean exists = runs.presence(order.run()) != RunPresence.NONE;
     if (!exists && !lost.current(order.run()).equals(order.run())) {
       return Optional.of(Text.of("delayed.lost", order.run()));
+    }
+    // A cancellation may be among what Temporal has lost.
+    if (!exists && registry.setBackAt().filter(order.requestedAt()::isBefore).isPresent()) {
+      return Optional.of(Text.of("delayed.set-back"));
     }
     if (late) {
       return Optional.of(Text.of("delayed.missed", LATEST.toMinutes())).filter(_ -> !exists);

@@ -15,4 +15,10 @@ public record StartAnswer(
   public StartAnswer(String id, boolean joined, Links links, List<String> open) {
     this(id, joined, links, open, Optional.empty());
   }
+
+  /** The target's name as the id has it, where a long one is shortened. */
+  public String target() {
+    String[] parts = id.split(":", 3);
+    return parts.length == 3 ? parts[1] : "";
+  }
 }

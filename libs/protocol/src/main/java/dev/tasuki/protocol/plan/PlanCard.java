@@ -71,7 +71,7 @@ public record PlanCard(
         new Part<>(Text.of("planned.approvers").in(language), approvers(plan, language)),
         new Part<>(settings.heading(), settings.of(plan.runbook(), plan.settings())),
         new Part<>(
-            Text.of("planned.open").in(language),
+            Text.of("planned.open", plan.target().name()).in(language),
             plan.open().stream().map(line -> openRun(line, language)).toList()));
   }
 

@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -51,6 +52,17 @@ class TextKeysTest {
     Set<String> seen = new HashSet<>();
     assertThat(keys("_en.properties")).filteredOn(key -> !seen.add(key)).isEmpty();
     assertThat(keys("_ja.properties")).hasSameSizeAs(seen).allMatch(seen::contains);
+  }
+
+  /** The later sentence would silently replace the earlier one. */
+  @Test
+  void noFileHasAKeyTwice() throws IOException {
+    Pattern key = Pattern.compile("(?m)^[\\w.-]+(?==)");
+    for (Path file : files(BUNDLES, ".properties")) {
+      assertThat(key.matcher(Files.readString(file)).results().map(MatchResult::group))
+          .as("the keys of %s", file)
+          .doesNotHaveDuplicates();
+    }
   }
 
   @Test

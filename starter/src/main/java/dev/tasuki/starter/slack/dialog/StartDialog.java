@@ -246,7 +246,7 @@ record StartDialog(
             answer.joined() ? "dialog.start.joined" : "dialog.start.started",
             SlackText.code(answer.id(), 300)));
     if (!answer.open().isEmpty()) {
-      lines.add(visit.text("dialog.start.open"));
+      lines.add(visit.text("dialog.start.open", answer.target()));
     }
     Locale language = visit.language();
     lines.addAll(

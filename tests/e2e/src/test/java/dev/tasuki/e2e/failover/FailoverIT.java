@@ -4,14 +4,18 @@ import static dev.tasuki.e2e.failover.Regions.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.e2e.Cli;
 import dev.tasuki.harness.ssh.SshHosts;
 import dev.tasuki.protocol.failover.Witness;
 import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.starter.delayed.DelayedStartWorkflow;
+import dev.tasuki.starter.run.RunIds;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.OnlyInLongSuite;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.failover.HeartbeatWorkflow;
 import dev.tasuki.workflows.failover.SideWatch;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
@@ -217,8 +221,19 @@ final class FailoverIT {
     responder.order("pause " + aborted + " --reason wait");
     release(true);
     await(() -> responder.show(aborted), () -> responder.show(aborted).contains("[paused]"));
-    List.of(denied, aborted, SwitchesWorkflow.ID).forEach(regions::awaitReplicated);
+    responder.order("start fresh -p entry=cancelled --mode execute --reason test --yes --at 1m");
+    String delayed =
+        Json.read(regions.active.type("ben", "delayed --output json").text(), JsonNode.class)
+            .at("/0/run")
+            .asText();
+    List.of(
+            denied,
+            aborted,
+            SwitchesWorkflow.ID,
+            DelayedStartWorkflow.idOf(RunIds.hashOf(delayed).orElseThrow()))
+        .forEach(regions::awaitReplicated);
     regions.disconnect();
+    responder.order("delayed cancel " + delayed);
     responder.deny(denied);
     responder.order("abort " + aborted + " --leave --reason no");
     String forgotten = regions.active.start("fresh", "forgotten");
@@ -251,12 +266,17 @@ final class FailoverIT {
         apart.text() + regions.active.administer("audit --kind restore,failover").text());
     assertThat(apart.text()).contains("Gap: The old side's journal ends at");
 
+    await(
+        () -> regions.active.type("ben", "delayed").text(),
+        () -> regions.active.type("ben", "delayed").text().contains("may have been lost"));
+
     responder.order("abort " + aborted + " --leave --reason again");
     bringBack(version);
     await(
         () -> regions.active.administer("audit verify").text(),
         () -> regions.active.administer("audit verify").text().contains("without a gap"));
     assertThat(regions.effects("denied-first") + regions.effects("aborted-second")).isZero();
+    assertThat(regions.effects("cancelled-first")).isZero();
   }
 
   @ParameterizedTest
