@@ -520,6 +520,8 @@ final class ScriptStepTest {
             inputs.stream()
                 .filter(input -> !input.constant())
                 .map(ContractSchema.Input::name)
+                // A file is uploaded when a run starts, so a retry has no other to give.
+                .filter(name -> !name.equals(RunScript.FILES))
                 .toList());
   }
 }

@@ -1,5 +1,7 @@
 package dev.tasuki.e2e.failover;
 
+import java.util.Random;
+import java.util.stream.Collectors;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -76,7 +78,9 @@ final class Books implements AutoCloseable {
         if (entry.endsWith("-look")) {
           firstAsked.putIfAbsent(entry, Instant.now());
         }
-        send(exchange, 200, "{\"written\":" + effects.contains(entry) + "}");
+        String pages = entry.endsWith("-large") ? incompressible() : "";
+        send(
+            exchange, 200, Json.write(Map.of("written", effects.contains(entry), "pages", pages)));
         return;
       }
       CompletableFuture<Boolean> mayAct = beforeEffect;
@@ -93,6 +97,11 @@ final class Books implements AutoCloseable {
           page ? 202 : 200,
           Json.write(Map.of("status", "success", "dedup_key", entry, "written", true)));
     }
+  }
+
+  /** So large that a run keeps it in the payload store. */
+  private static String incompressible() {
+    return new Random(1).ints(40_000).mapToObj(Integer::toString).collect(Collectors.joining(" "));
   }
 
   private static void send(HttpExchange exchange, int status, String json) throws IOException {

@@ -83,7 +83,7 @@ final class FailoverIT {
                 .text())
         .contains("this side is the standby");
 
-    regions.copyPayloads();
+    regions.copyPayloads(regions.active, regions.standby);
     Cli.Said ready = regions.standby.administer("doctor");
     System.out.println(ready.text());
     assertThat(ready.text()).contains("The standby osaka could take over now.");
@@ -277,6 +277,29 @@ final class FailoverIT {
         () -> regions.active.administer("audit verify").text().contains("without a gap"));
     assertThat(regions.effects("denied-first") + regions.effects("aborted-second")).isZero();
     assertThat(regions.effects("cancelled-first")).isZero();
+  }
+
+  @Test
+  @Order(5)
+  void anOpenRunNamesTheValueThatItLacksAndGoesOnOnceThatArrives() throws IOException {
+    Responder responder = new Responder(regions);
+    String run = responder.start("large", "lacking");
+    responder.awaitRequest(run);
+    regions.awaitReplicated(run);
+    regions.disconnect();
+    regions.active.kill();
+
+    long version = takeOver(responder, "fresh-beside");
+    await(
+        () -> responder.show(run),
+        () -> responder.show(run).contains("not been replicated yet"));
+    assertThat(responder.show(run)).containsPattern("the value \\S*[0-9a-f]{64}");
+    assertThat(regions.effects("lacking-first")).isZero();
+
+    regions.copyPayloads(regions.standby, regions.active);
+    assertThat(responder.finishAll().get("lacking").state()).isEqualTo(RunState.DONE);
+    assertThat(regions.effects("lacking-first")).isOne();
+    bringBack(version);
   }
 
   @ParameterizedTest

@@ -44,7 +44,7 @@ final class Regions implements AutoCloseable {
 
   void start() throws IOException {
     Path runbooks = Files.createDirectory(root.resolve("runbooks"));
-    for (String name : Stream.concat(CLASSES.stream(), Stream.of("fresh")).toList()) {
+    for (String name : Stream.concat(CLASSES.stream(), Stream.of("fresh", "large")).toList()) {
       Files.writeString(
           runbooks.resolve(name + ".yaml"),
           Cluster.resource("runbooks/" + name + ".yaml", List.of()));
@@ -127,11 +127,11 @@ final class Regions implements AutoCloseable {
   }
 
   /** Does once what a bucket's replication does all the time. */
-  void copyPayloads() throws IOException {
-    Path from = active.folder.resolve("stores/evidence");
+  void copyPayloads(Side source, Side copy) throws IOException {
+    Path from = source.folder.resolve("stores/evidence");
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        Path to = standby.folder.resolve("stores/evidence").resolve(from.relativize(file));
+        Path to = copy.folder.resolve("stores/evidence").resolve(from.relativize(file));
         if (!file.toString().endsWith(".part")) {
           Files.createDirectories(to.getParent());
           Files.copy(file, to, StandardCopyOption.REPLACE_EXISTING);

@@ -159,7 +159,7 @@ final class Actions {
       return;
     }
     if (changes && run.memory.mayHaveLostAbort) {
-      Text why = Text.of("failover.may-be-aborted", run.templates.label(node));
+      Text why = Text.of("failover.may-be-aborted");
       run.ends.hold(node, Hold.Kind.RESET, RunbookError.RUN_RESET, why, false);
       return;
     }
