@@ -62,7 +62,7 @@ public final class StandbyParts implements AutoCloseable {
                     return FailoverSettings.KEY;
                   }
 
-                  /** The keys are resolved only now, so that a missing one is reported. */
+                  // The keys are resolved only now, so that a missing one is reported.
                   @Override
                   public List<Diagnosis> look() {
                     WorkflowClientOptions options =

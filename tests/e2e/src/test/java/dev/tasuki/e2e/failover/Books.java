@@ -1,7 +1,5 @@
 package dev.tasuki.e2e.failover;
 
-import java.util.Random;
-import java.util.stream.Collectors;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,11 +13,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 
 /**
  * The API that runs change, outside both regions. A repeated page or token has no effect, as at
@@ -79,8 +79,7 @@ final class Books implements AutoCloseable {
           firstAsked.putIfAbsent(entry, Instant.now());
         }
         String pages = entry.endsWith("-large") ? incompressible() : "";
-        send(
-            exchange, 200, Json.write(Map.of("written", effects.contains(entry), "pages", pages)));
+        send(exchange, 200, Json.write(Map.of("written", effects.contains(entry), "pages", pages)));
         return;
       }
       CompletableFuture<Boolean> mayAct = beforeEffect;

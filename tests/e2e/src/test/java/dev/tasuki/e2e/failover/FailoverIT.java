@@ -1,6 +1,7 @@
 package dev.tasuki.e2e.failover;
 
 import static dev.tasuki.e2e.failover.Regions.await;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -127,10 +128,12 @@ final class FailoverIT {
     for (String entry : entries) {
       assertThat(regions.effects(entry + "-first")).as(entry + "-first").isOne();
       assertThat(regions.effects(entry + "-second")).as(entry + "-second").isOne();
-      assertThat(ended.get(entry).state()).as(entry).isEqualTo(RunState.DONE);
-      assertThat(ended.get(entry).result().english()).contains("Temporal failed over");
+      RunView run = requireNonNull(ended.get(entry));
+      assertThat(run.state()).as(entry).isEqualTo(RunState.DONE);
+      assertThat(run.result().english()).contains("Temporal failed over");
     }
-    assertThat(ended.get("fresh-" + number).result().english()).doesNotContain("failed over");
+    assertThat(requireNonNull(ended.get("fresh-" + number)).result().english())
+        .doesNotContain("failed over");
     bringBack(version);
     assertThat(entries)
         .allMatch(it -> regions.effects(it + "-first") + regions.effects(it + "-second") == 2);
@@ -290,14 +293,13 @@ final class FailoverIT {
     regions.active.kill();
 
     long version = takeOver(responder, "fresh-beside");
-    await(
-        () -> responder.show(run),
-        () -> responder.show(run).contains("not been replicated yet"));
+    await(() -> responder.show(run), () -> responder.show(run).contains("not been replicated yet"));
     assertThat(responder.show(run)).containsPattern("the value \\S*[0-9a-f]{64}");
     assertThat(regions.effects("lacking-first")).isZero();
 
     regions.copyPayloads(regions.standby, regions.active);
-    assertThat(responder.finishAll().get("lacking").state()).isEqualTo(RunState.DONE);
+    assertThat(requireNonNull(responder.finishAll().get("lacking")).state())
+        .isEqualTo(RunState.DONE);
     assertThat(regions.effects("lacking-first")).isOne();
     bringBack(version);
   }

@@ -103,7 +103,7 @@ final class Resets {
    */
   void acknowledged(Node node) {
     Optional<String> reset = run.step(node).resets.open();
-    reset.ifPresent(run.memory.acknowledged::add);
+    run.memory.acknowledged.addAll(reset.stream().toList());
     goOn(run.step(node));
     for (StepMemory step : List.copyOf(run.memory.steps.values())) {
       boolean waits = step.holds.current().map(h -> h.kind() == Hold.Kind.RESET).orElse(false);
