@@ -22,8 +22,6 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runbook.input.Inputs;
 import dev.tasuki.runbook.library.Library;
-import dev.tasuki.sandbox.fake.Barrier;
-import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.kubernetes.FakeKubernetes;
 import dev.tasuki.sandbox.kubernetes.Manifests;
 import dev.tasuki.values.json.Json;
@@ -41,6 +39,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
@@ -285,15 +284,17 @@ final class HostingWarningsTest {
 
   @Test
   void aClusterThatHangsHoldsUpNoPreview() throws IOException {
-    clusters = seenFrom(IN_A_POD, configuration, clients, Duration.ofMillis(50));
-    try (Barrier held = home.hold(it -> it.resource().equals("pods"), Moment.BEFORE_EFFECT)) {
-      clusters.prepare();
-      held.awaitReached(PATIENT);
-      long began = System.nanoTime();
+    CompletableFuture<Boolean> answers = new CompletableFuture<>();
+    KubernetesClients hanging =
+        (cluster, identity) -> {
+          var _ = answers.join();
+          return clients.of(cluster, identity);
+        };
+    clusters = seenFrom(IN_A_POD, configuration, hanging, Duration.ofMillis(50));
 
-      assertThat(drain("home", "n1")).isEmpty();
-      assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(4));
-    }
+    assertThat(drain("home", "n1")).isEmpty();
+
+    answers.complete(true);
   }
 
   @Test
