@@ -181,6 +181,11 @@ final class WholeLanguageTest extends OnTestServer {
     awaitStarted(id + ":sub");
     await(id + ":sub", v -> !v.open().forms().isEmpty());
     run.cancel("enough");
+    // The test server would skip all time while it delivers the cancellation to the child.
+    while (temporal.getWorkflowClient().fetchHistory(id + ":sub").getEvents().stream()
+        .noneMatch(event -> event.hasWorkflowExecutionCancelRequestedEventAttributes())) {
+      Looks.pause();
+    }
     assertThatThrownBy(() -> run.getResult(RunOutcome.class))
         .isInstanceOf(WorkflowFailedException.class)
         .hasCauseInstanceOf(CanceledFailure.class);
