@@ -27,4 +27,31 @@ final class AwsChangeListTest {
     World world = World.of(checked.runbook().orElseThrow().pin()).go();
     assertThat(world.view().changes().getFirst().what()).startsWith("ec2 CreateSnapshot: save");
   }
+
+  @Test
+  void aRunIsFoundByTheResourcesInItsRequests() {
+    String text =
+        """
+        runbook: tagging
+        title: Tag instances
+        category: storage
+        owner: "@sre"
+        target: cluster
+        steps:
+          - id: read
+            action: aws.call
+            with: { service: ec2, operation: DescribeInstances, params: { instanceIds: [i-1, i-2] } }
+          - id: save
+            action: aws.call
+            with:
+              service: ec2
+              operation: CreateSnapshot
+              params: { volumeId: vol-1, description: nightly }
+        """;
+    var checked =
+        RunbookChecker.check(new SourceText("tagging.yaml", text), StandardCatalogue.get());
+
+    assertThat(World.of(checked.runbook().orElseThrow().pin()).go().objects())
+        .containsExactly("i-1", "i-2", "vol-1");
+  }
 }
