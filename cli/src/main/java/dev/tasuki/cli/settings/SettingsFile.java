@@ -84,7 +84,7 @@ public record SettingsFile(Path file, TerminalCommand command) {
               real, copy, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
         }
         Files.writeString(copy, text);
-        var _ = command.terminal().configuration(copy);
+        checkCopy(copy);
         if (replace) {
           Files.move(copy, real, StandardCopyOption.ATOMIC_MOVE);
         }
@@ -95,6 +95,16 @@ public record SettingsFile(Path file, TerminalCommand command) {
       }
     } catch (IOException e) {
       throw failed(e);
+    }
+  }
+
+  /** Errors name the file itself, since the copy is gone when the user reads them. */
+  private void checkCopy(Path copy) {
+    try {
+      var _ = command.terminal().configuration(copy);
+    } catch (CliException e) {
+      String errors = String.valueOf(e.getMessage()).replace(copy.toString(), file.toString());
+      throw new CliException(ExitCode.NO, command.text("cli.settings.invalid", file) + errors, e);
     }
   }
 

@@ -106,6 +106,20 @@ final class InitCommandTest {
   }
 
   @Test
+  void errorsInTheSourceNameNoTemporaryFile() throws IOException {
+    Files.createDirectories(file().getParent());
+    Path source = Files.writeString(file().resolveSibling("seed.yml"), "zone: Mars/Olympus\n");
+
+    CommandRun init = CommandRun.of(environment, "init", "--from", source.toString(), "--user=ben");
+
+    assertThat(init.code).isOne();
+    assertThat(init.err)
+        .contains(file() + " was not written", file() + ":2:", "Mars/Olympus")
+        .doesNotContain(".new-");
+    assertThat(file()).doesNotExist();
+  }
+
+  @Test
   void aKubeconfigCanBeIgnored() {
     assertThat(CommandRun.of(environment, "init", "--yes", "--no-cluster").code).isZero();
     assertThat(written().clusters()).isEmpty();
