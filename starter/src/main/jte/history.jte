@@ -61,7 +61,7 @@
               <span class="avatar" aria-hidden="true">${row.person().isEmpty() ? "" : row.person().substring(0, 1)}</span>
               <div class="grow">
                 <p><strong>${row.person()}</strong> · ${words.text("web.history.did." + row.kind())} · <a href="${PagePaths.run(row.run())}">${row.run().split(":", -1)[0]}</a></p>
-                <p class="muted">${row.text()}</p>
+                <p class="muted">${HistoryPage.said(row)}</p>
               </div>
               <div class="end muted">@template.parts.time(words = words, at = row.at())@template.parts.evidence(visit = visit, of = PagePaths.run(row.run()), brief = true)</div>
             </div>

@@ -5,6 +5,7 @@ import dev.tasuki.incidents.report.IncidentMetrics;
 import dev.tasuki.journal.chain.JournalRow;
 import dev.tasuki.protocol.api.DelayedStart;
 import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.starter.console.Reading;
 import dev.tasuki.starter.console.Tone;
 import dev.tasuki.starter.console.form.Input;
@@ -64,4 +65,12 @@ public record HistoryPage(
   }
 
   public record Bar(IncidentView incident, Duration time) {}
+
+  /** What the journal says, without the placeholder in the lock of a run that has no target. */
+  public static String said(JournalRow row) {
+    String take = "locks take ";
+    return row.text().startsWith(take)
+        ? take + RunLock.shown(row.text().substring(take.length()))
+        : row.text();
+  }
 }

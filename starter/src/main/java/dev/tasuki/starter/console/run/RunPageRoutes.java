@@ -39,6 +39,7 @@ import dev.tasuki.starter.run.RunPresence;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.standing.StandingApprovals;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.review.ReviewWorkflow;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -270,7 +271,13 @@ final class RunPageRoutes {
   private List<FixOffer> next(Visit visit, RunView run) {
     Locale language = visit.words().language();
     return FixOffer.shown(run, language).stream()
-        .map(offer -> offer.titled(id -> titles.of(id, language)))
+        .map(
+            offer ->
+                offer.titled(
+                    id ->
+                        id.equals(run.runbook())
+                            ? Text.of("view.fix.own", titles.of(id, language)).in(language)
+                            : titles.of(id, language)))
         .toList();
   }
 }

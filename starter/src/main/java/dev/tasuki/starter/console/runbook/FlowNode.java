@@ -122,7 +122,9 @@ public record FlowNode(
   private static FlowNode action(PlannedStep step, String title) {
     String name =
         title.isEmpty()
-            ? step.words().getFirst() + step.calls().map(call -> " " + call).orElse("")
+            ? step.calls()
+                .map(call -> step.words().getFirst() + " " + call)
+                .orElseGet(() -> withId(step.words().getFirst(), step))
             : title;
     String risk = step.risk().orElse(Risk.READ.word());
     if (Risk.ofWord(risk).changes()) {
@@ -131,6 +133,11 @@ public record FlowNode(
     return step.words().size() > 2
         ? node("wait", name, "", step, List.of())
         : new FlowNode("read", "", "", "", "", List.of());
+  }
+
+  /** All scripts have the same action, so only their ids tell them apart. */
+  private static String withId(String action, PlannedStep step) {
+    return action.startsWith("script.") ? action + " (" + step.step() + ")" : action;
   }
 
   private static List<FlowNode> fork(PlannedStep step, List<PlannedStep> below) {
