@@ -305,6 +305,7 @@ final class AlertsTest {
     WorkflowExecutionDescription run = starter.client.newUntypedWorkflowStub(id).describe();
     assertThat(run.getWorkflowType()).isEqualTo("node-replace");
     assertThat(run.getStaticSummary()).isEqualTo("Replace a node · prod-a");
+    assertThat(run.getStaticDetails()).contains("\"Completed\" only means that the run has ended");
     assertThat(run.getMemo("definitionDigest", String.class))
         .isEqualTo(new NodeReplace().pin().digest());
     assertThat(run.getTypedSearchAttributes().get(RunTags.KEY))

@@ -93,7 +93,7 @@ final class RunOptions {
                     label("bundle", language)
                         + MarkdownText.of(RunbookVersion.of(bundle).in(language), 200)));
     start.alert().ifPresent(alert -> alert(details, alert, language));
-    return details.toString().strip();
+    return details.append(Text.of("temporal-ui.details.status").in(language)).toString();
   }
 
   private static void alert(StringBuilder details, AlertOrigin alert, Locale language) {

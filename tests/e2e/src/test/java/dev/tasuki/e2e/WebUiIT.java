@@ -55,7 +55,7 @@ final class WebUiIT {
     assertThat(page.summary()).isEqualTo("Replace a node that stays NotReady · prod-a");
     assertThat(page.details())
         .contains("Gives the node time to recover. If it does not, the runbook asks")
-        .contains("Asked by alert:main", "Mode execute", "KubeNodeNotReady: Node is not ready.")
+        .contains("Requested by alert:main", "Mode execute", "KubeNodeNotReady: Node is not ready.")
         .contains("http://prometheus.example/graph");
     assertThat(page.awaitCurrent("Now: runs: A new node is Ready in place of " + run.node()))
         .contains("running · Replace a node that stays NotReady on prod-a · execute")

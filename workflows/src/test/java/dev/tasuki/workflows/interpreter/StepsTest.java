@@ -295,6 +295,9 @@ final class StepsTest {
     assertThat(waiting)
         .contains("Changed so far:", "- Run cordon \\(a\\)\\: n1 · can be undone", "Replace it?")
         .contains("tasuki approve " + World.ID + " drain", "@sre or @dba");
+    assertThat(waiting.indexOf("**Digest:**"))
+        .isGreaterThan(waiting.indexOf("If you approve"))
+        .isGreaterThan(waiting.indexOf("tasuki approve"));
     String held =
         RunMarkdown.of(
             World.of(action("a", "cordon"))

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,13 +61,14 @@ record AskedMarkdown(RunView view, Locale language, ZoneId zone) {
     String answered = view.id() + ' ' + approval.gate();
     return List.of(
         Text.of("temporal-ui.run.question", escape(card.headline())).in(language),
-        rows(card),
+        rows(card, place -> place != CardRow.Place.DETAIL),
         commands(List.of("tasuki approve " + answered, "tasuki deny " + answered + " --reason …")),
         card.scripts().isEmpty()
             ? ""
             : Text.of("asked.script.incomplete", code("tasuki show " + view.id())).in(language),
         "**" + card.lead() + "**",
-        String.join("\n", changes));
+        String.join("\n", changes),
+        inOneLine(card.rows(CardRow.Place.DETAIL)));
   }
 
   private List<String> form(OpenForm form) {
@@ -131,7 +133,12 @@ record AskedMarkdown(RunView view, Locale language, ZoneId zone) {
 
   /** Renders one paragraph for each section of the card that has rows. */
   private static String rows(AskedCard card) {
+    return rows(card, _ -> true);
+  }
+
+  private static String rows(AskedCard card, Predicate<CardRow.Place> wanted) {
     return Stream.of(CardRow.Place.values())
+        .filter(wanted)
         .map(place -> inOneLine(card.rows(place)))
         .filter(line -> !line.isEmpty())
         .collect(Collectors.joining("\n\n"));
