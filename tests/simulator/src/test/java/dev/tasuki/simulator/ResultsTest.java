@@ -169,7 +169,7 @@ final class ResultsTest {
     assertThat(end(play(steps, abort)).result().english())
         .endsWith("(only these cleanup steps may have changed something: tidy)");
     assertThat(end(play(steps.substring(steps.indexOf("{ id: next")), abort)).result().english())
-        .endsWith("Nothing was changed.");
+        .endsWith("(nothing was changed)");
   }
 
   @Test

@@ -18,6 +18,7 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
 import java.time.Duration;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 /** Dry runs: everything but the changes. */
@@ -45,10 +46,12 @@ final class DryRunTest {
             .ended(RunState.DONE)
             .state("cordon", StepState.DONE);
     assertThat(detail(world, "drain")).isEqualTo("dry run (full): evicts 7 pods");
+    assertThat(world.view().steps().stream().map(it -> it.detailText().in(Locale.JAPANESE)))
+        .anyMatch(it -> it.contains("ドライラン（完全に検証）"));
     assertThat(detail(world, "act")).contains("would ask @sre or @dba: Replace it?");
     assertThat(world.view().progress().now())
         .contains(
-            "nothing was changed. Changes previewed: 2 (full), 0 (permission-only), 0 (none).");
+            "nothing was changed. Changes previewed: 2 tried in full, 0 checked for permissions only, 0 not tried.");
     assertThat(world.view().changes()).isEmpty();
   }
 

@@ -25,6 +25,7 @@ import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.asked.ApprovalCard;
 import dev.tasuki.runs.view.asked.CardRow;
@@ -276,6 +277,18 @@ final class FleetTest {
     assertThat(
             second.approve(World.HANAKO).hasRan("each.0/s", "each.0/next").lastCall(SCRIPT).input())
         .containsEntry("host", "h1");
+  }
+
+  @Test
+  void aFoldedViewShowsTheItemThatHasFailedAndWasSkipped() {
+    World world = reporting(fleet(6, 1, "", ""), DONE, FAILED);
+
+    world.send(world.order(WayOn.SKIP_ITEM, "each.1/s", false)).ended(RunState.DONE);
+
+    assertThat(folded(world).changes().stream().map(it -> it.path())).contains("each.1/s");
+    assertThat(counts(world)).isEqualTo("1 skipped, 5 done");
+    assertThat(StepHeading.named(folded(world), "each.2/s", Locale.ENGLISH))
+        .startsWith("s, in item 3 of ");
   }
 
   @Test

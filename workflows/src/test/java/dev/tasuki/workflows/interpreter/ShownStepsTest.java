@@ -132,4 +132,35 @@ final class ShownStepsTest {
         .containsExactly("evicts 7 pods");
     assertThat(Json.write(run.worthAnnouncing())).doesNotContain("effects", "omitted");
   }
+
+  @Test
+  void anUndoIsMarkedAsOneAndAStepThatNeverRanPromisesNothing() {
+    String runbook =
+        """
+        runbook: sample
+        title: A sample
+        category: sample
+        owner: "@sre"
+        target: cluster
+        lock: hosts
+        steps:
+          - id: all
+            title: All
+            gate: Go on?
+            steps:
+              - id: one
+                title: Cordon
+                action: kubernetes.cordon
+                with: { node: n1 }
+                undo: [{ title: Open it, action: kubernetes.uncordon, with: { node: n1 } }]
+              - { id: fleet, title: Read, action: script.hosts, with: { runner: a }, on-failure: undo }
+              - { id: two, title: Later, action: kubernetes.cordon, with: { node: n2 } }
+        """;
+    World world = world(runbook, ABSENT).approve(World.HANAKO);
+
+    assertThat(shown(world))
+        .contains(" Cordon = done", "  Undo: Open it = done", " Later = not-run");
+    assertThat(ShownSteps.of(sent(world), Locale.ENGLISH, it -> it).getLast().step().detail())
+        .isEmpty();
+  }
 }

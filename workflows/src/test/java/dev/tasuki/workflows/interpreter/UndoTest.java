@@ -70,7 +70,7 @@ final class UndoTest {
             .abort("", false)
             .hasRan("a", "k", "c")
             .ended(RunState.FAILED);
-    assertThat(world.view().progress().now()).contains("Left as is: [a, k, c]");
+    assertThat(world.view().progress().now()).contains("left as is: [a, k, c]");
   }
 
   @Test
@@ -311,7 +311,7 @@ final class UndoTest {
             .abort("drain", false)
             .hasRan("a", "drain")
             .ended(RunState.ABORTED);
-    assertThat(world.view().progress().now()).contains("Left as is: [a, drain]");
+    assertThat(world.view().progress().now()).contains("left as is: [a, drain]");
   }
 
   @Test

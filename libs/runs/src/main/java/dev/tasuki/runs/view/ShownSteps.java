@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view;
 
+import dev.tasuki.record.Mode;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.run.StepTitles;
@@ -32,7 +33,7 @@ public final class ShownSteps {
   public static List<StepHeading> of(RunView run, Locale language, UnaryOperator<String> times) {
     List<StepView> steps =
         run.state().ended()
-            ? run.steps().stream().map(StepView::afterTheEnd).toList()
+            ? run.steps().stream().map(step -> afterTheEnd(run, step)).toList()
             : run.steps();
     List<StepHeading> shown = new ShownSteps(run, language, times).siblings(steps, 0);
     List<String> absent =
@@ -47,6 +48,14 @@ public final class ShownSteps {
               Text.of("view.steps.not-configured", String.join(", ", absent)).in(language)));
     }
     return shown;
+  }
+
+  /** What a step would run is news in a preview, but not in an execution that has ended early. */
+  private static StepView afterTheEnd(RunView run, StepView step) {
+    boolean moot =
+        run.start().mode() == Mode.EXECUTE
+            && step.detailText().argumentOf("run.would-run", 0).isPresent();
+    return (moot ? step.withDetail(Text.EMPTY) : step).afterTheEnd();
   }
 
   private static StepHeading closingLine(String text) {
@@ -90,7 +99,7 @@ public final class ShownSteps {
     if (step.omitted().isPresent() || didNothingForLackOfSystems(step, inside)) {
       return Optional.empty();
     }
-    StepHeading named = new StepHeading(step, depth, StepHeading.text(step, language));
+    StepHeading named = new StepHeading(step, depth, name(step));
     if (hasTellingName(step)) {
       return Optional.of(named);
     }
@@ -112,6 +121,14 @@ public final class ShownSteps {
             .map(first -> Text.of("view.steps.from", StepHeading.text(first, language)))
             .map(text -> new StepHeading(step, depth, text.in(language)))
             .orElse(named));
+  }
+
+  /** An undo stands below its change, where it would look like a part of that change. */
+  private String name(StepView step) {
+    String name = StepHeading.text(step, language);
+    return !step.action().isEmpty() && step.path().contains("/undo/")
+        ? Text.of("view.steps.undo", name).in(language)
+        : name;
   }
 
   private StepView asItStands(StepView step, List<StepView> inside) {

@@ -84,7 +84,7 @@ class RunCardTest {
     assertThat(english.result())
         .isEqualTo(
             "Restart the pods (rollBack): api: its last attempt was lost"
-                + " Left as is: Restart the pods (rollBack): api");
+                + " (left as is: Restart the pods (rollBack): api)");
     assertThat(english.wrong(RunCard.Source.RESULT)).isEmpty();
     assertThat(english.changes().getFirst().remarks())
         .containsExactly("not undone", "approved by aiko");
@@ -138,7 +138,16 @@ class RunCardTest {
     Text unknown = Text.of("child.aborted", "other", Text.of("run.unknown", label, "gone"));
 
     assertThat(titles.in(failed).english()).isEqualTo("other ended failed: " + shown + ": gone");
-    assertThat(titles.in(unknown).english()).endsWith("whether " + shown + " happened: gone");
+    assertThat(titles.in(unknown).english()).endsWith("whether \"" + shown + "\" happened: gone");
+  }
+
+  @Test
+  void changesWithTheSameTitleAreCounted() {
+    StepTitles titles = StepTitles.of(run(RunState.ABORTED, "node", "Read the node"));
+    Text left =
+        Text.of("ending.with-left-changes", "Aborted", List.of("Restart", "Drain", "Restart"));
+
+    assertThat(titles.in(left).english()).isEqualTo("Aborted (left as is: Restart ×2, Drain)");
   }
 
   @Test

@@ -76,11 +76,19 @@ public final class DryRun {
         look.effects().isEmpty()
             ? Text.of("dry-run.no-effect")
             : Text.join("; ", look.effectTexts());
-    Text seen = Text.of("dry-run.effects", look.fidelity().word(), effects);
+    Text seen = Text.of("dry-run.effects", inWords(look.fidelity()), effects);
     run.over(
         node,
         StepState.DONE,
         node.gate().isPresent() ? Text.join("; ", step.detail(), seen) : seen);
+  }
+
+  private static Text inWords(Fidelity fidelity) {
+    return switch (fidelity) {
+      case FULL -> Text.of("dry-run.fidelity.full");
+      case PERMISSION_ONLY -> Text.of("dry-run.fidelity.permission-only");
+      case NONE -> Text.of("dry-run.fidelity.none");
+    };
   }
 
   /** Completes a step whose wait or failed condition the dry run ignores. */

@@ -82,6 +82,9 @@ final class Fold {
       if (withSamples && inside.stream().noneMatch(shown::contains)) {
         shown.add(sample(node));
       }
+      if (withSamples) {
+        inside.stream().filter(this::hasSkippedStep).findFirst().ifPresent(shown::add);
+      }
       inside = inside.stream().filter(shown::contains).toList();
       hides |= inside.size() < node.children.size();
     }
@@ -95,6 +98,11 @@ final class Fold {
     return LoopItems.areMany(node)
         || (node.step instanceof Step.Loop
             && node.children.stream().anyMatch(it -> run.step(it).loop.dropped().isPresent()));
+  }
+
+  /** Such a step has usually failed, and its change must not hide behind the healthy items. */
+  private boolean hasSkippedStep(Node item) {
+    return item.withInner().stream().anyMatch(it -> run.step(it).holds.skippedBy().isPresent());
   }
 
   /** The first item that has not ended, or else the last. */

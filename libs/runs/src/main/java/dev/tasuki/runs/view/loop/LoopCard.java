@@ -3,10 +3,8 @@ package dev.tasuki.runs.view.loop;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -16,7 +14,6 @@ import java.util.function.UnaryOperator;
  * @param rows one for each group, failures first
  */
 public record LoopCard(LoopView loop, String title, String counts, List<Row> rows) {
-  private static final Set<ItemState> ALWAYS_COUNTED = EnumSet.of(ItemState.DONE, ItemState.FAILED);
 
   /**
    * Items with one state and the same output or failure.
@@ -39,7 +36,7 @@ public record LoopCard(LoopView loop, String title, String counts, List<Row> row
     List<Row> rows = new ArrayList<>();
     for (ItemState state : ItemState.values()) {
       int left = loop.count(state);
-      if (left > 0 || ALWAYS_COUNTED.contains(state)) {
+      if (left > 0 || isCountedAsZero(loop, state)) {
         counts.add(count(run, state, left, language));
       }
       for (ItemGroup group : loop.groups()) {
@@ -70,6 +67,12 @@ public record LoopCard(LoopView loop, String title, String counts, List<Row> row
             : Text.of("view.items.title", loop.total(), loop.title()).in(language);
     return new LoopCard(
         loop, title, String.join(Text.of("asked.comma").in(language), counts), rows);
+  }
+
+  /** A skipped item has usually failed first, so "0 failed" would be wrong beside it. */
+  private static boolean isCountedAsZero(LoopView loop, ItemState state) {
+    return state == ItemState.DONE
+        || (state == ItemState.FAILED && loop.count(ItemState.SKIPPED) == 0);
   }
 
   /** Such as "web-1, web-2, web-3 and 997 more". */

@@ -19,6 +19,9 @@ final class StepLabels {
       Pattern.compile(
           "[a-z][\\w-]*|(?:/?[a-z][\\w.-]*+/|[a-z]++[A-Z])[\\w./-]*+(?: (?<subject>\\p{ASCII}+))?");
 
+  private static final Pattern IN_AN_ITEM =
+      Pattern.compile("(?<loop>.+?)\\.(?<index>\\d{1,6})/(?<step>.+)");
+
   private StepLabels() {}
 
   /**
@@ -37,7 +40,10 @@ final class StepLabels {
       return step.filter(it -> label.equals(path) || !StepHeading.isTitled(it))
           .map(StepLabels::translated);
     }
-    return ofCleanUp(view, label).or(() -> ofHidden(view, path)).or(() -> byAction(view, path));
+    return ofCleanUp(view, label)
+        .or(() -> ofHidden(view, path))
+        .or(() -> byAction(view, path))
+        .or(() -> ofFoldedItem(view, path));
   }
 
   /** Of a step of another run, whose title is not known here. Absent if the label is a title. */
@@ -102,6 +108,18 @@ final class StepLabels {
       }
     }
     return Optional.empty();
+  }
+
+  /** A folded view lacks most items. Their titles may differ, so none is borrowed from another. */
+  private static Optional<Text> ofFoldedItem(RunView view, String path) {
+    Matcher parts = IN_AN_ITEM.matcher(path);
+    if (!parts.matches()) {
+      return Optional.empty();
+    }
+    int number = Integer.parseInt(parts.group("index")) + 1;
+    return find(view, parts.group("loop"))
+        .map(loop -> Text.of("view.part.item", parts.group("step"), number, translated(loop)))
+        .map(text -> translated(text::in));
   }
 
   /** The tree of an older run lacks the runbook's own {@code finally}, which may be held. */

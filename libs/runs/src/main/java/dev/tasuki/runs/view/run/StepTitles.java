@@ -2,6 +2,7 @@ package dev.tasuki.runs.view.run;
 
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.message.Text;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -187,6 +188,19 @@ public final class StepTitles {
         });
   }
 
+  /** The steps of a loop's items share their titles, so each title is said once, with a count. */
+  private static Text counted(List<Text> names) {
+    Map<Text, Integer> counts = new LinkedHashMap<>();
+    names.forEach(name -> counts.merge(name, 1, Integer::sum));
+    return Text.join(
+        ", ",
+        counts.entrySet().stream()
+            .map(
+                it ->
+                    it.getValue() == 1 ? it.getKey() : Text.join(" ×", it.getKey(), it.getValue()))
+            .toList());
+  }
+
   private Text argument(String key, int index, Text argument) {
     String said = argument.english();
     if (STEPS.getOrDefault(key, List.of()).contains(index)) {
@@ -194,7 +208,7 @@ public final class StepTitles {
     }
     if (LISTS.getOrDefault(key, -1) == index) {
       String[] paths = said.replaceAll("^\\[|]$", "").split(", ", -1);
-      return Text.join(", ", Stream.of(paths).map(this::name).toList());
+      return counted(Stream.of(paths).map(this::name).toList());
     }
     int space = said.indexOf(' ');
     if (FACTS.contains(key) && index == 0 && space > 0) {
