@@ -38,7 +38,7 @@ record TouchedObjects(Run run) {
     }
     SortedMap<String, Object> inputs = run.step(node).inputs.values();
     if (node.step instanceof Step.Action action && action.action().equals("aws.call")) {
-      return inRequest("", inputs.getOrDefault("params", Map.of()));
+      return inRequest("", inputs.getOrDefault("params", List.of()));
     }
     return node.facts.stream()
         .flatMap(facts -> facts.targetFields().stream())
