@@ -36,6 +36,9 @@ final class ShellRequests {
   private static final String FILES = functions("files.sh");
   private static final String LAUNCH = functions("launch.sh");
 
+  /** It replaces functions of the other files, and so comes after them. */
+  private static final String MACOS = functions("macos.sh");
+
   private final Optional<String> stateDirectory;
   private final ShellLimits limits;
   private final Charset encoding;
@@ -60,7 +63,7 @@ final class ShellRequests {
 
   byte[] start(Reservation reservation, ScriptLaunch script) {
     ShellProgram supervision =
-        about(reservation, PROCESSES, SUPERVISOR)
+        about(reservation, PROCESSES, SUPERVISOR, MACOS)
             .set("_limit", script.timeLimit())
             .set("_text", withoutNul("script", script.text()))
             .set("_launch", launch(script))
@@ -124,7 +127,7 @@ final class ShellRequests {
 
   /** The script's variables are set last, so that they affect nothing but the script. */
   private static String launch(ScriptLaunch script) {
-    ShellProgram launch = new ShellProgram(PROCESSES, LAUNCH).add("prepare \"$@\"");
+    ShellProgram launch = new ShellProgram(PROCESSES, LAUNCH, MACOS).add("prepare \"$@\"");
     if (script.returnsFiles()) {
       launch.add("mkdir \"$1/files\"; export TASUKI_FILES=\"$1/files\"");
     }
@@ -163,6 +166,7 @@ final class ShellRequests {
   private byte[] request(String function, ShellProgram program) {
     return program
         .add(FOLDERS)
+        .add(MACOS)
         .set("_configured", stateDirectory.orElse(""))
         .add(ShellAnswer.framing(function))
         .text()

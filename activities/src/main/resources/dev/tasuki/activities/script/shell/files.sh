@@ -5,8 +5,12 @@
 
 # Sets _sum. From its input, sha256sum prints no name that it would have to escape.
 read_sum() {
-  command -v sha256sum >/dev/null || refuse tool sha256sum
-  _sum=$(sha256sum <"$1") && _sum=${_sum%% *}
+  if command -v sha256sum >/dev/null; then
+    _sum=$(sha256sum <"$1")
+  else
+    command -v shasum >/dev/null || refuse tool sha256sum
+    _sum=$(shasum -a 256 <"$1")
+  fi && _sum=${_sum%% *}
 }
 
 # Without an unused reservation, no script will read the file. Nothing is ever
@@ -36,7 +40,8 @@ copy_once() {
 send_piece() {
   locate || return 1
   _file=$_dir/returned-$_output
-  copy_once && _size=$(stat -c %s "$_file") || return 1
+  copy_once && _size=$(wc -c <"$_file") || return 1
+  _size=${_size##* }
   [ "$_size" -le "$_most" ] || refuse file-large "$_output"
   if [ "$(((_number + 1) * _piece))" -ge "$_size" ]; then
     read_sum "$_file" || return 1

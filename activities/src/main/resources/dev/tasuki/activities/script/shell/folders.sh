@@ -14,10 +14,12 @@ refuse() {
   exit 0
 }
 
-# stat does not follow a symbolic link. A volume with fsGroup passes on its setgid bit.
+# ls does not follow a symbolic link. A volume with fsGroup passes on its setgid bit.
 is_private() {
-  case $(stat -c '%u %A' "$1" 2>/dev/null) in
-    "$_uid drwx--"[-S]---) return 0 ;;
+  # shellcheck disable=SC2046
+  set -- $(ls -ldn "$1" 2>/dev/null)
+  case "$3 $1" in
+    "$_uid drwx--"[-S]---*) return 0 ;;
     *) return 1 ;;
   esac
 }
@@ -48,8 +50,12 @@ holds_folder() {
 # Sets _dir. If the folder is gone, it is a path below which nothing can exist.
 locate() {
   _dir=/dev/null
-  try_bases holds_folder
+  try_bases holds_folder && distrust_lost_claim
 }
+
+# Here, sync returns only when a claim is on the disk. macos.sh replaces these two.
+note_boot() { :; }
+distrust_lost_claim() { :; }
 
 # Succeeds if the script has not begun, and now never will.
 revoke() {
@@ -85,7 +91,7 @@ create_in() {
   is_private "$1" && _dir=$(mktemp -d "$1/${_prefix}XXXXXX") || return 1
   # The zeros show that there is room for the script and its first output.
   if head -c 524288 /dev/zero >"$_dir/script" && true >"$_dir/script" &&
-    mkfifo "$_dir/stdout-pipe" "$_dir/stderr-pipe" &&
+    mkfifo "$_dir/stdout-pipe" "$_dir/stderr-pipe" && note_boot &&
     create_files outputs stdout.0 stderr.0 stdout-whole stderr-whole pending unused reserved; then
     printf 'folder %s\n' "${_dir##*/}"
   else
@@ -95,10 +101,14 @@ create_in() {
 }
 
 check_tools() {
-  for _tool in base64 cat dd grep head id mkdir mkfifo mktemp mv rm sleep stat sync tail tr; do
+  for _tool in base64 cat dd grep head id ls mkdir mkfifo mktemp mv rm sleep sync tail tr wc; do
     command -v "$_tool" >/dev/null || refuse tool "$_tool"
   done
   command -v setsid >/dev/null || command -v bash >/dev/null || refuse tool 'setsid or bash'
+  check_system
+}
+
+check_system() {
   [ -r "/proc/$$/stat" ] || refuse tool /proc
 }
 

@@ -17,10 +17,14 @@ find_supervisor() {
   [ ! -e "$_dir/unused" ] || refuse directory
   # A script can outlive its files, such as one that empties /var/tmp.
   _loss=wiped
+  search_supervisor
+}
+
+search_supervisor() {
   for _entry in /proc/[0-9]*; do
     if inspect "${_entry#/proc/}" && [ "$_group" = "${_entry#/proc/}" ] &&
       mentions "$_entry/cmdline" "tasuki-supervisor:$_folder" &&
-      [ "$(stat -c %u "$_entry")" = "$_uid" ]; then
+      grep -q "^Uid:[^0-9][0-9]*[^0-9]${_uid}[^0-9]" "$_entry/status" 2>/dev/null; then
       _supervisor=$_group-$_born
     fi
   done
@@ -32,7 +36,7 @@ is_running() {
   if read_marker exit; then return 1; fi
   # A script whose supervisor was killed just before its launch must not begin later.
   find_leader || mv "$_dir/pending" "$_dir/abandoned" 2>/dev/null
-  find_groups && [ -n "$_ours" ]
+  find_groups && may_be_ours
 }
 
 # print_range STREAM FROM TO prints the part of _file that lies in the range.
@@ -52,8 +56,8 @@ print_stream() {
   _total=0
   for _file in "$_dir/$1".*; do
     [ -s "$_file" ] || continue
-    _size=$(stat -c %s "$_file" 2>/dev/null) || continue
-    _end=$((${_file##*.} + _size))
+    _size=$({ wc -c <"$_file"; } 2>/dev/null) || continue
+    _end=$((${_file##*.} + ${_size##* }))
     _total=$((_end > _total ? _end : _total))
   done
   _from=$((_total - _tail > _head ? _total - _tail : _head))

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Finds and ends the processes of a script. A process is known by its id and its
-# start time, because ids are reused.
+# start time, because ids are reused. macos.sh replaces what reads /proc.
 #
 # In all these files, variables begin with an underscore, so that they do not
 # overwrite what the script inherits. ShellProgram sets those that look unset.
@@ -67,14 +67,18 @@ find_leader() {
   if read_marker leader; then
     _leader=$_value
   elif is_alive "$_supervisor"; then
-    for _entry in /proc/[0-9]*; do
-      if inspect "${_entry#/proc/}" && [ "$_parent" = "${_supervisor%-*}" ] &&
-        [ "$_group" = "${_entry#/proc/}" ]; then
-        _leader=$_group-$_born
-      fi
-    done
+    search_leader
   fi
   [ -n "$_leader" ]
+}
+
+search_leader() {
+  for _entry in /proc/[0-9]*; do
+    if inspect "${_entry#/proc/}" && [ "$_parent" = "${_supervisor%-*}" ] &&
+      [ "$_group" = "${_entry#/proc/}" ]; then
+      _leader=$_group-$_born
+    fi
+  done
 }
 
 # Whether the process that was just inspected is the script's. Without setsid, the
@@ -104,6 +108,11 @@ find_groups() {
     [ "$_born" = "${_leader#*-}" ] || return 1
     _ours=yes
   fi
+  search_groups
+  [ "$_groups" != ' ' ]
+}
+
+search_groups() {
   for _entry in /proc/[0-9]*; do
     inspect "${_entry#/proc/}" || continue
     is_member || continue
@@ -112,7 +121,10 @@ find_groups() {
       _ours=yes
     fi
   done
-  [ "$_groups" != ' ' ]
+}
+
+may_be_ours() {
+  [ -n "$_ours" ]
 }
 
 # Fails if there is nothing left that can safely be signalled.

@@ -13,16 +13,22 @@ reports_end() {
   esac
 }
 
+# Appends at most 1 MiB of the input to a file. dd writes what it reads at once.
+copy_some() {
+  _report=$(exec dd bs=16384 count=64 2>&1 >>"$1")
+}
+
 # Copies a stream into files that are named after their offsets, and keeps the
-# first and the last two. dd writes what it reads at once, and at most 1 MiB.
+# first and the last two.
 record() {
   export LC_ALL=C
   _offset=0 _previous=0 _size=0
-  while is_alive "$_supervisor" || [ -e "$_dir/pending" ] || [ -e "$_dir/stopped" ]; do
+  while [ -e "$_dir/pending" ] || [ -e "$_dir/stopped" ] || is_alive "$_supervisor"; do
     _before=$_size
-    if _report=$(exec dd bs=16384 count=64 2>&1 >>"$_dir/$1.$_offset"); then
+    if copy_some "$_dir/$1.$_offset"; then
       if reports_end "$_report"; then return 0; fi
-      _size=$(stat -c %s "$_dir/$1.$_offset")
+      _size=$(wc -c <"$_dir/$1.$_offset")
+      _size=${_size##* }
     else
       _size=''
     fi

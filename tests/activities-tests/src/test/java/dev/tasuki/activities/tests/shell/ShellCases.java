@@ -37,6 +37,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,16 +46,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the supervisor promises with every shell. A script waits by reading the pipe "gate". */
 abstract class ShellCases {
-  private static final Duration LONG = Duration.ofMinutes(2);
+  static final Duration LONG = Duration.ofMinutes(2);
   private static final String HOSTILE =
       "it's \"x\" \\ \\n %s\n$(touch ran) `touch ran` ${HOME} '\\'' 障害対応 \u0001\r\n} }\n\n";
-  private static final String WAITS =
+  static final String WAITS =
       "echo $$ >script.pid; echo $PPID >supervisor.pid; echo ready; read x <gate\n";
   private static final String FOLDER = "state/tasuki-*/step.*";
 
   @TempDir Path home;
-  private ShellPlace place;
-  private Reservation reservation;
+  ShellPlace place;
+  Reservation reservation;
 
   /**
    * A command that fills the folder "bin" and prints the PATH, or fails if the shell is missing.
@@ -62,11 +64,14 @@ abstract class ShellCases {
 
   abstract long floodBytes();
 
+  /** A request as the shell gets it. */
+  byte[] delivered(byte[] request) {
+    return request;
+  }
+
   @BeforeEach
   void reserve() {
-    assumeTrue(
-        succeeds(
-            "[ -d /proc/self ] && mkfifo gate && mkdir bin && { " + installation() + "; } >path"));
+    assumeTrue(succeeds("mkfifo gate && mkdir bin && { " + installation() + "; } >path"));
     place = place(shell(""));
     reservation = place.reserve("step", LONG);
   }
@@ -153,19 +158,20 @@ abstract class ShellCases {
         RunbookError.OUTCOME_UNKNOWN,
         "confirmed");
     byte[] whole = sent.getFirst();
-    LocalShell shell = shell("");
+    RemoteShell shell = shell("");
     for (int missing = 2; missing < whole.length; missing += 1 + missing / 8) {
-      assertThat(shell.run(Arrays.copyOf(whole, whole.length - missing)).stdout()).isEmpty();
+      assertThat(shell.run(Arrays.copyOf(whole, whole.length - missing), LONG, () -> {}).stdout()).isEmpty();
     }
     assertThat(end().state()).isEqualTo(new ScriptState.NeverBegan());
 
-    shell.run(whole);
+    shell.run(whole, LONG, () -> {});
 
     assertThat(end().state()).isEqualTo(new ScriptState.NeverBegan());
     assertThat(home.resolve("ran")).doesNotExist();
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "it reads /proc")
   void outputIsLiveAndSecretsAreInNoFileOrCommandLine() {
     String secret = "secret-of-" + reservation.ticket();
     place.start(
@@ -184,12 +190,13 @@ abstract class ShellCases {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "it reads /proc")
   void theScriptGetsTheLoginsSettingsAndBannersDoNoHarm() {
     place =
         place(
             shell(
                 "umask 027; export name=kept; printf 'state ended\\nWelcome'; echo motd >&2; trap 'echo code 9' EXIT;"));
-    start("echo $(umask) $name; ls gate; grep SigIgn /proc/self/status >ignored; exit 0");
+    start("echo $(umask) $name; ls gate; (cd /proc && grep SigIgn self/status) >ignored; exit 0");
 
     ScriptObservation seen = end();
     assertThat(seen.state()).isEqualTo(ended(0));
@@ -244,6 +251,7 @@ abstract class ShellCases {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs timeout")
   void stoppingEndsAlsoChildrenThatIgnoreTermInAnotherGroup() {
     start(
         "env -i timeout 100 sh -c 'trap \"\" TERM; echo $$ >child.pid; echo ready; read x <gate' & wait");
@@ -292,6 +300,7 @@ abstract class ShellCases {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "macOS hides the environment of sh")
   void whatOutlivesBothTheScriptAndItsSupervisorIsStillStopped() {
     start(
         "sh -c 'echo $$ >child.pid; echo ready; read x <gate' & echo $$ >script.pid; kill -KILL $PPID");
@@ -343,6 +352,7 @@ abstract class ShellCases {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs /dev/full")
   void aDiskThatFillsCostsOutputButNotTheExitCode() {
     sh("ln -sf /dev/full " + FOLDER + "/stdout.0");
     start("seq 100000 && exit 7");
@@ -353,6 +363,7 @@ abstract class ShellCases {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs /dev/full")
   void aScriptThatCannotBeStoredNeverBegins() {
     sh("ln -sf /dev/full " + FOLDER + "/script");
 
@@ -455,12 +466,13 @@ abstract class ShellCases {
     assertThat(end().state()).isEqualTo(ended(5));
   }
 
-  private LocalShell shell(String profile) {
-    return new LocalShell(
+  RemoteShell shell(String profile) {
+    LocalShell shell = new LocalShell(
         home, List.of("sh", "-c", "unset HOME; read -r PATH <path; " + profile + " sh"));
+    return (request, timeout, fence) -> shell.run(delivered(request), timeout, fence);
   }
 
-  private ShellPlace place(RemoteShell shell) {
+  ShellPlace place(RemoteShell shell) {
     return place(shell, new ShellLimits(64 * 1024, 128 * 1024, Duration.ofMillis(200)));
   }
 
@@ -477,15 +489,15 @@ abstract class ShellCases {
     return new ScriptLaunch(List.of("sh"), text, Map.of(), Map.of(), limit);
   }
 
-  private void start(String text) {
+  void start(String text) {
     place.start(reservation, launch(text, LONG), () -> {});
   }
 
-  private ScriptObservation now() {
+  ScriptObservation now() {
     return place.observe(reservation, 0, 0, Duration.ZERO);
   }
 
-  private ScriptObservation end() {
+  ScriptObservation end() {
     return place.observe(reservation, 0, 0, LONG);
   }
 
@@ -493,23 +505,27 @@ abstract class ShellCases {
     return new ScriptState.Ended(code, "", false);
   }
 
-  private void awaitReady() {
+  void awaitReady() {
     await(() -> text(now().stdout()).equals("ready\n"));
   }
 
-  private static void await(BooleanSupplier condition) {
+  static void await(BooleanSupplier condition) {
     assertThat(Await.until(Duration.ofSeconds(30), condition)).isTrue();
   }
 
-  private boolean isAlive(String process) {
-    return succeeds("grep -q '^State:.[^ZX]' /proc/" + sh("cat " + process + ".pid") + "/status");
+  boolean isAlive(String process) {
+    String pid = sh("cat " + process + ".pid");
+    return succeeds(
+        OS.MAC.isCurrentOs()
+            ? "ps -o state= -p " + pid + " | grep -qv Z"
+            : "grep -q '^State:.[^ZX]' /proc/" + pid + "/status");
   }
 
-  private boolean succeeds(String command) {
+  boolean succeeds(String command) {
     return LocalShell.sh(home, command).exitStatus() == 0;
   }
 
-  private String sh(String command) {
+  String sh(String command) {
     ShellResult result = LocalShell.sh(home, command);
     assertThat(result.exitStatus()).as(result.stderr()).isZero();
     return result.stdout().strip();
@@ -521,7 +537,7 @@ abstract class ShellCases {
         .collect(Collectors.joining());
   }
 
-  private static void assertFails(Runnable call, RunbookError error, String words) {
+  static void assertFails(Runnable call, RunbookError error, String words) {
     assertThatThrownBy(call::run)
         .hasMessageContaining(words)
         .isInstanceOfSatisfying(
