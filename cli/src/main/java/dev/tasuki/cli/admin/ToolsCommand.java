@@ -25,10 +25,16 @@ public final class ToolsCommand extends TerminalCommand {
   boolean render;
 
   @Option(
+      names = "--temporal",
+      description =
+          "Downloads only Temporal, which \"tasuki run\" and \"tasuki server\" need. It can be combined with --render.")
+  boolean temporal;
+
+  @Option(
       names = "--into",
       paramLabel = "FOLDER",
       description =
-          "Puts Helm and Kustomize into this folder instead of your cache. Every user's worker"
+          "Puts these programs into this folder instead of your cache. Every user's worker"
               + " finds them in the installation's folder lib.")
   @Nullable Path into;
 
@@ -40,6 +46,9 @@ public final class ToolsCommand extends TerminalCommand {
     }
     if (render) {
       arguments.add("--render");
+    }
+    if (temporal) {
+      arguments.add("--temporal");
     }
     if (into != null) {
       arguments.addAll(List.of("--into", into.toString()));

@@ -5,7 +5,7 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.cli.admin.Demonstration;
-import dev.tasuki.configuration.installation.UserFolder;
+import dev.tasuki.configuration.installation.RenderTool;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.SearchPath;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param server the major and minor version of the server within the program
  */
 public record TemporalProgram(Path path, String server) {
-  private static final String PINNED = "1.7.0";
+  private static final String PINNED = RenderTool.TEMPORAL.version();
   private static final Pattern SERVER = Pattern.compile("(?i)\\(server v?(\\d+\\.\\d+)");
 
   /**
@@ -43,11 +43,13 @@ public record TemporalProgram(Path path, String server) {
     Map<String, String> environment = command.terminal().environment();
     String path = environment.getOrDefault("PATH", "");
     Path shipped = home.resolve("lib/temporal");
-    Path folder = UserFolder.CACHE.in(environment).resolve("tools/temporal-" + PINNED);
-    Path cached = folder.resolve("temporal");
+    Path cached = RenderTool.TEMPORAL.inCache(environment);
+    Path folder = cached.resolveSibling("");
     Path fetch = home.resolve("tools/temporal/fetch");
     boolean fetchFailed = false;
-    if (!Files.isExecutable(shipped)
+    // conda-forge has it for no other platform.
+    if ("Linux amd64".equals(System.getProperty("os.name") + " " + System.getProperty("os.arch"))
+        && !Files.isExecutable(shipped)
         && !Files.isExecutable(cached)
         && Files.isExecutable(fetch)
         && Stream.of("micromamba", "mamba", "conda")

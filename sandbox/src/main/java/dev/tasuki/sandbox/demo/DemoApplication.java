@@ -1,6 +1,7 @@
 package dev.tasuki.sandbox.demo;
 
 import dev.tasuki.configuration.installation.Installation;
+import dev.tasuki.configuration.installation.RenderTool;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.terminal.LiveArea;
 import dev.tasuki.sandbox.DemoPerson;
@@ -109,7 +110,13 @@ public final class DemoApplication {
     }
     Optional<String> scenario = take(rest, "--scenario");
     Optional<Path> into = command.equals("tools") ? takePath(rest, "--into") : Optional.empty();
-    boolean onlyRender = command.equals("tools") && rest.remove("--render");
+    List<RenderTool> only = new ArrayList<>();
+    if (command.equals("tools") && rest.remove("--render")) {
+      only.addAll(RenderTool.ALL);
+    }
+    if (command.equals("tools") && rest.remove("--temporal")) {
+      only.add(RenderTool.TEMPORAL);
+    }
     if (!FLAGS.containsAll(rest)) {
       return usage();
     }
@@ -129,7 +136,7 @@ public final class DemoApplication {
           scenario.isPresent()
               ? bringAbout(scenario.get(), state)
               : up(state, cluster, aws.map(this::scenario), folders, settings);
-      case "tools" -> tools(into, onlyRender, rest.contains("--kubernetes"));
+      case "tools" -> tools(into, only, rest.contains("--kubernetes"));
       default -> usage();
     };
   }
@@ -168,11 +175,12 @@ public final class DemoApplication {
   }
 
   /** The demo's tools are fetched even if Helm or Kustomize cannot be. */
-  private int tools(Optional<Path> into, boolean onlyRender, boolean kubernetes) {
+  private int tools(Optional<Path> into, List<RenderTool> only, boolean kubernetes) {
     try {
-      new RenderToolFetch(home, environment, line -> screen.line(line.in(language))).into(into);
+      new RenderToolFetch(home, environment, line -> screen.line(line.in(language)))
+          .into(only.isEmpty() ? RenderTool.ALL : only, into);
     } finally {
-      if (!onlyRender) {
+      if (only.isEmpty()) {
         cache().fetch();
       }
       if (kubernetes) {

@@ -33,23 +33,43 @@ import java.util.zip.GZIPInputStream;
  */
 record MakersArchive(URI url, String sha256, String member) {
   private static final Map<String, String> SHA256 =
-      Map.of(
-          "helm-3.19.0-linux-amd64",
-          "a7f81ce08007091b86d8bd696eb4d86b8d0f2e1b9f6c714be62f82f96a594496",
-          "helm-3.19.0-linux-arm64",
-          "440cf7add0aee27ebc93fada965523c1dc2e0ab340d4348da2215737fc0d76ad",
-          "helm-3.19.0-darwin-amd64",
-          "09a108c0abda42e45af172be65c49125354bf7cd178dbe10435e94540e49c7b9",
-          "helm-3.19.0-darwin-arm64",
-          "31513e1193da4eb4ae042eb5f98ef9aca7890cfa136f4707c8d4f70e2115bef6",
-          "kustomize-5.8.1-linux-amd64",
-          "029a7f0f4e1932c52a0476cf02a0fd855c0bb85694b82c338fc648dcb53a819d",
-          "kustomize-5.8.1-linux-arm64",
-          "0953ea3e476f66d6ddfcd911d750f5167b9365aa9491b2326398e289fef2c142",
-          "kustomize-5.8.1-darwin-amd64",
-          "ee7cf0c1e3592aa7bb66ba82b359933a95e7f2e0b36e5f53ed0a4535b017f2f8",
-          "kustomize-5.8.1-darwin-arm64",
-          "8886f8a78474e608cc81234f729fda188a9767da23e28925802f00ece2bab288");
+      Map.ofEntries(
+          Map.entry(
+              "helm-3.19.0-linux-amd64",
+              "a7f81ce08007091b86d8bd696eb4d86b8d0f2e1b9f6c714be62f82f96a594496"),
+          Map.entry(
+              "helm-3.19.0-linux-arm64",
+              "440cf7add0aee27ebc93fada965523c1dc2e0ab340d4348da2215737fc0d76ad"),
+          Map.entry(
+              "helm-3.19.0-darwin-amd64",
+              "09a108c0abda42e45af172be65c49125354bf7cd178dbe10435e94540e49c7b9"),
+          Map.entry(
+              "helm-3.19.0-darwin-arm64",
+              "31513e1193da4eb4ae042eb5f98ef9aca7890cfa136f4707c8d4f70e2115bef6"),
+          Map.entry(
+              "kustomize-5.8.1-linux-amd64",
+              "029a7f0f4e1932c52a0476cf02a0fd855c0bb85694b82c338fc648dcb53a819d"),
+          Map.entry(
+              "kustomize-5.8.1-linux-arm64",
+              "0953ea3e476f66d6ddfcd911d750f5167b9365aa9491b2326398e289fef2c142"),
+          Map.entry(
+              "kustomize-5.8.1-darwin-amd64",
+              "ee7cf0c1e3592aa7bb66ba82b359933a95e7f2e0b36e5f53ed0a4535b017f2f8"),
+          Map.entry(
+              "kustomize-5.8.1-darwin-arm64",
+              "8886f8a78474e608cc81234f729fda188a9767da23e28925802f00ece2bab288"),
+          Map.entry(
+              "temporal-1.7.0-linux-amd64",
+              "8b5de72e622f4ae062d0d5d948ca398de6212d63b2f25766a1cb810a3dc2d0ed"),
+          Map.entry(
+              "temporal-1.7.0-linux-arm64",
+              "f78d8cf0353b4e04c9024f11e66eaba372f07efe9956de0f41cf03bd31c302f3"),
+          Map.entry(
+              "temporal-1.7.0-darwin-amd64",
+              "a289156e464bdbb667a125b5e94abeab98a74814771ea4828731970cab4e907c"),
+          Map.entry(
+              "temporal-1.7.0-darwin-arm64",
+              "88a59ea7b1a51309a873e2a914360865123d5b36528d55f8d7c34c6d79007fda"));
 
   private static final int BLOCK = 512;
   private static final int REDIRECTS = 5;
@@ -59,16 +79,21 @@ record MakersArchive(URI url, String sha256, String member) {
     String system = Map.of("Linux", "linux", "Mac OS X", "darwin").getOrDefault(osName, "");
     String processor = Map.of("x86_64", "amd64", "aarch64", "arm64").getOrDefault(osArch, osArch);
     String version = tool.version();
-    boolean helm = tool.equals(RenderTool.HELM);
     String url =
-        helm
-            ? "https://get.helm.sh/helm-v%s-%s-%s.tar.gz".formatted(version, system, processor)
-            : "https://github.com/kubernetes-sigs/kustomize/releases/download/kustomize%%2Fv%s/kustomize_v%s_%s_%s.tar.gz"
-                .formatted(version, version, system, processor);
-    String member = helm ? system + "-" + processor + "/helm" : "kustomize";
+        switch (tool.name()) {
+          case "helm" -> "https://get.helm.sh/helm-v%1$s-%2$s-%3$s.tar.gz";
+          case "temporal" ->
+              "https://github.com/temporalio/cli/releases/download/v%1$s/temporal_cli_%1$s_%2$s_%3$s.tar.gz";
+          default ->
+              "https://github.com/kubernetes-sigs/kustomize/releases/download/kustomize%%2Fv%1$s/kustomize_v%1$s_%2$s_%3$s.tar.gz";
+        };
+    String member = tool.equals(RenderTool.HELM) ? system + "-" + processor + "/helm" : tool.name();
     return Optional.ofNullable(
             SHA256.get(String.join("-", tool.name(), version, system, processor)))
-        .map(sha256 -> new MakersArchive(URI.create(url), sha256, member));
+        .map(
+            sha256 ->
+                new MakersArchive(
+                    URI.create(url.formatted(version, system, processor)), sha256, member));
   }
 
   /** Downloads it, checks it, and writes the program to a file. */

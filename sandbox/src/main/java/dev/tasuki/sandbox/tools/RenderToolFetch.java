@@ -8,37 +8,59 @@ import dev.tasuki.processes.SearchPath;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Fetches Helm and Kustomize: from conda-forge where this machine has conda, and otherwise from
- * their makers.
+ * Fetches Helm, Kustomize and Temporal: from conda-forge where this machine has conda, and
+ * otherwise from their makers.
  *
  * @param home the checkout or the unpacked archive
  */
 public record RenderToolFetch(Path home, Map<String, String> environment, Consumer<Text> progress) {
+  private static final String ELF = "7f454c46";
+  private static final String MACH_O = "cffaedfe";
+  private static final Map<String, String> ELF_MACHINES =
+      Map.of("amd64", "3e00", "aarch64", "b700");
+
   /**
-   * Fetches those that are not there.
+   * Fetches those that are not there, or are there for another platform.
    *
    * @param folder empty for the tools cache
    * @throws RunbookException with {@link RunbookError#TOOL_MISSING} and what to do
    */
-  public void into(Optional<Path> folder) {
-    for (RenderTool tool : RenderTool.ALL) {
+  public void into(List<RenderTool> tools, Optional<Path> folder) {
+    for (RenderTool tool : tools) {
       Path program =
           folder.map(one -> one.resolve(tool.name())).orElseGet(() -> tool.inCache(environment));
-      if (!Files.isExecutable(program)) {
+      if (!Files.isExecutable(program)
+          || isForeign(program, System.getProperty("os.name"), System.getProperty("os.arch"))) {
         progress.accept(Text.of("tools.render.fetching", tool.name(), tool.version()));
         fetch(tool, program.toAbsolutePath());
       }
       progress.accept(Text.of("tools.render.there", tool.name(), program));
+    }
+  }
+
+  /** An image is built from a folder that may have been filled for the building machine. */
+  static boolean isForeign(Path program, String osName, String osArch) {
+    try (InputStream file = Files.newInputStream(program)) {
+      String header = HexFormat.of().formatHex(file.readNBytes(20));
+      boolean linux = osName.equals("Linux");
+      if (header.startsWith(ELF)) {
+        return !linux || !header.endsWith(ELF_MACHINES.getOrDefault(osArch, ""));
+      }
+      return linux && header.startsWith(MACH_O);
+    } catch (IOException e) {
+      throw failed(Text.of("file.unreadable", program, CauseText.ofFile(e)));
     }
   }
 
@@ -68,7 +90,9 @@ public record RenderToolFetch(Path home, Map<String, String> environment, Consum
             .allMatch(name -> SearchPath.find(path, name).isEmpty())) {
       return false;
     }
-    String name = tool.equals(RenderTool.HELM) ? "kubernetes-helm" : tool.name();
+    String name =
+        Map.of("helm", "kubernetes-helm", "temporal", "temporalio-cli")
+            .getOrDefault(tool.name(), tool.name());
     try {
       Command.run(
           List.of(script.toString(), folder.toString(), name + "=" + tool.version(), tool.name()),

@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class RenderToolFetchTest {
   @Test
-  void bothProgramsArePinnedForLinuxAndMacosOnBothProcessors() {
-    for (RenderTool tool : RenderTool.ALL) {
+  void allProgramsArePinnedForLinuxAndMacosOnBothProcessors() {
+    for (RenderTool tool : List.of(RenderTool.HELM, RenderTool.KUSTOMIZE, RenderTool.TEMPORAL)) {
       for (String system : List.of("Linux", "Mac OS X")) {
         assertThat(List.of("amd64", "x86_64", "aarch64"))
             .allMatch(processor -> MakersArchive.of(tool, system, processor).isPresent());
@@ -31,6 +32,25 @@ final class RenderToolFetchTest {
     assertThat(MakersArchive.of(RenderTool.KUSTOMIZE, "Mac OS X", "aarch64").orElseThrow().url())
         .asString()
         .endsWith("/kustomize%2Fv5.8.1/kustomize_v5.8.1_darwin_arm64.tar.gz");
+    assertThat(MakersArchive.of(RenderTool.TEMPORAL, "Linux", "aarch64").orElseThrow().url())
+        .asString()
+        .endsWith("/v1.7.0/temporal_cli_1.7.0_linux_arm64.tar.gz");
+  }
+
+  @Test
+  void aProgramForAnotherPlatformDoesNotCountAsFetched(@TempDir Path folder) throws IOException {
+    Path x86 =
+        Files.write(
+            folder.resolve("a"),
+            HexFormat.of().parseHex("7f454c4602010100000000000000000002003e00"));
+    Path mac =
+        Files.write(folder.resolve("b"), HexFormat.of().parseHex("cffaedfe0c00000100000000"));
+
+    assertThat(RenderToolFetch.isForeign(x86, "Linux", "amd64")).isFalse();
+    assertThat(RenderToolFetch.isForeign(x86, "Linux", "aarch64")).isTrue();
+    assertThat(RenderToolFetch.isForeign(x86, "Mac OS X", "x86_64")).isTrue();
+    assertThat(RenderToolFetch.isForeign(mac, "Linux", "aarch64")).isTrue();
+    assertThat(RenderToolFetch.isForeign(mac, "Mac OS X", "aarch64")).isFalse();
   }
 
   @Test

@@ -19,6 +19,11 @@ public record RenderTool(String name, String version) {
   public static final RenderTool KUSTOMIZE = new RenderTool("kustomize", "5.8.1");
   public static final List<RenderTool> ALL = List.of(HELM, KUSTOMIZE);
 
+  /**
+   * It renders nothing, but is fetched and cached alike. {@code tools/temporal/fetch} pins it too.
+   */
+  public static final RenderTool TEMPORAL = new RenderTool("temporal", "1.7.0");
+
   /** Where {@code tasuki tools} puts it. */
   public Path inCache(Map<String, String> environment) {
     return UserFolder.CACHE.in(environment).resolve("tools/" + name + "-" + version).resolve(name);
