@@ -7,9 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** What a person types is understood, or refused; never stored as something else. */
 class TextOfArgumentsTest {
+  private static final String ON_MACOS =
+      "Java always reads UTF-8 on macOS, whose locale command fails if any category is missing";
   private static final String SCRIPT =
       ". ../dist/src/main/archive/lib/java.sh; locale charmap 2>/dev/null; printf '%s\\n' \"${LC_MESSAGES:-$LANG}\"";
 
@@ -29,6 +33,7 @@ class TextOfArgumentsTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = ON_MACOS)
   void theLauncherReadsUtf8WhereTheLocaleIsMissingOrNotThere() throws Exception {
     assertThat(launched(Map.of())).startsWith("UTF-8");
     assertThat(launched(Map.of("LC_ALL", "C"))).containsExactly("UTF-8", "C");
@@ -38,6 +43,7 @@ class TextOfArgumentsTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = ON_MACOS)
   void theLanguageStaysThatOfTheLocaleThatIsNotThere() throws Exception {
     assertThat(launched(Map.of("LC_ALL", "ja_XX.UTF-8"))).containsExactly("UTF-8", "ja_XX.UTF-8");
     assertThat(launched(Map.of("LANG", "ja_XX.UTF-8"))).containsExactly("UTF-8", "ja_XX.UTF-8");
