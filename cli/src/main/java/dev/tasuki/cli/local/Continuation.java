@@ -18,7 +18,7 @@ record Continuation(
     }
     String key = folder.environmentKey();
     // This comes before the worker exists, which would take the run up at once.
-    new ChangedSurroundings(command, report).confirm(saved, project, key);
+    new ChangedSurroundings(command, report).confirm(saved, project, key, folder.scriptState());
     SavedRun run = project.adopt(saved).withVariables(command.terminal().environment(), key);
     boolean edited = project.wasEdited(run, run.settings());
     checkAccount(run);

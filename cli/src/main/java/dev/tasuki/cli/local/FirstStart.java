@@ -8,6 +8,9 @@ import dev.tasuki.cli.Terminal;
 import dev.tasuki.cli.run.GivenFiles;
 import dev.tasuki.configuration.LocalConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.local.SshPins;
+import dev.tasuki.configuration.local.UserSsh;
+import dev.tasuki.configuration.runner.UserSshRunner;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.plan.ChangeList;
@@ -17,6 +20,7 @@ import dev.tasuki.runbook.library.RunbookFile;
 import dev.tasuki.runbook.library.SingleFiles;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runbook.pinned.GroupsNamed;
+import dev.tasuki.runbook.runner.RunnerCalls;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.Problem;
@@ -83,6 +87,11 @@ record FirstStart(
             Optional.of(SavedEnvironment.of(LocalScripts.of(runbook, team))));
     List<SavedRun> beside = state.beside(run);
     folder.copyIn(file.copy());
+    if (!team.runners().containsKey(UserSshRunner.NAME)
+        && RunnerCalls.of(runbook.pin()).stream()
+            .anyMatch(call -> call.runner().equals(UserSshRunner.NAME))) {
+      SshPins.of(new UserSsh(terminal.environment())).write(folder.scriptState());
+    }
     TasukiConfiguration local = services.launch(run, false);
     refuseErrors(
         SingleFiles.check(List.of(file.source()), local.runbooks(), Optional.of(local)),

@@ -42,7 +42,7 @@ record LocalSettings(RunFileCommand command, RunFolder folder) {
             run.user(),
             run.settings(),
             run.directory(),
-            folder.resolve("scripts").toString(),
+            folder.scriptState().toString(),
             run.runbooks(),
             run.groups(),
             clusters(run.target()),

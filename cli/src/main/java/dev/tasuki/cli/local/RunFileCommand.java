@@ -84,7 +84,7 @@ public final class RunFileCommand extends ConfiguredCommand {
       paramLabel = "NAME",
       split = ",",
       description =
-          "Continues the run although these environment variables differ. The name \"project\" accepts another checkout.")
+          "Continues the run although these environment variables differ. The name \"project\" accepts another checkout, \"ssh-config\" an edited SSH configuration, and \"ssh:HOST\" a host that leads elsewhere.")
   List<String> accepted = new ArrayList<>();
 
   @Option(

@@ -116,6 +116,11 @@ final class RunFolder implements AutoCloseable {
     return Files.exists(path.resolve(SAVED));
   }
 
+  /** Where the runners {@code local} and {@code ssh} keep their state. */
+  Path scriptState() {
+    return resolve("scripts");
+  }
+
   Path resolve(String name) {
     return path.resolve(name);
   }

@@ -12,7 +12,9 @@ import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.configuration.runner.LocalRunner;
 import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.runner.RunnerIdentity;
+import dev.tasuki.configuration.runner.RunnerPlace;
 import dev.tasuki.configuration.runner.RunnerSecret;
+import dev.tasuki.configuration.runner.UserSshRunner;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.configuration.targets.Account;
@@ -229,7 +231,9 @@ public final class LocalConfiguration {
    */
   private SortedMap<String, Runner> runners(SortedMap<String, String> environment) {
     SortedMap<String, Runner> runners = new TreeMap<>();
-    runners.put(LocalRunner.NAME, local(environment));
+    for (RunnerPlace place : List.of(machine(), new UserSshRunner(Path.of(run.scriptState())))) {
+      runners.put(place.key(), undeclared(place, environment));
+    }
     team.runners()
         .forEach(
             (name, runner) ->
@@ -248,7 +252,7 @@ public final class LocalConfiguration {
   }
 
   /** Scripts that read run as the same user as all others. */
-  private Runner local(SortedMap<String, String> environment) {
+  private Runner undeclared(RunnerPlace place, SortedMap<String, String> environment) {
     SortedMap<String, RunnerSecret> secrets = new TreeMap<>();
     environment.keySet().stream()
         .filter(LocalRunner::holdsSecret)
@@ -267,14 +271,7 @@ public final class LocalConfiguration {
               name, reads, names, Optional.empty(), Optional.empty(), Optional.empty()));
     }
     return new Runner(
-        LocalRunner.NAME,
-        machine(),
-        identities,
-        secrets,
-        run.runbooks(),
-        List.of(),
-        List.of(),
-        true);
+        place.key(), place, identities, secrets, run.runbooks(), List.of(), List.of(), true);
   }
 
   private LocalRunner machine() {

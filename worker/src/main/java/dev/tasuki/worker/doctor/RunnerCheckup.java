@@ -9,6 +9,7 @@ import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.runner.RunnerSecret;
 import dev.tasuki.configuration.runner.SshRunner;
 import dev.tasuki.configuration.runner.SsmRunner;
+import dev.tasuki.configuration.runner.UserSshRunner;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.targets.Pools;
@@ -114,7 +115,7 @@ record RunnerCheckup(
           Optional.ofNullable(configuration.accounts().get(target.account()))
               .filter(account -> !account.changeable())
               .map(account -> "accounts." + account.name());
-      case SshRunner _, LocalRunner _ -> Optional.empty();
+      case SshRunner _, LocalRunner _, UserSshRunner _ -> Optional.empty();
     };
   }
 }

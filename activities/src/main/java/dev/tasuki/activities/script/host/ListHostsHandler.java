@@ -11,6 +11,7 @@ import dev.tasuki.configuration.runner.PodRunner;
 import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.runner.SshRunner;
 import dev.tasuki.configuration.runner.SsmRunner;
+import dev.tasuki.configuration.runner.UserSshRunner;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.ShortText;
@@ -58,6 +59,8 @@ public final class ListHostsHandler implements ReadingHandler<ListHosts.Input, L
                   tagged(input, ssm.ec2Tags(), attempt));
           case LocalRunner _ ->
               throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("runner.local.hosts"));
+          case UserSshRunner _ ->
+              throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("runner.ssh.hosts"));
           case JobRunner _, PodRunner _ ->
               throw new RunbookException(
                   RunbookError.INPUT_INVALID, Text.of("hosts.in-cluster", runner.name()));

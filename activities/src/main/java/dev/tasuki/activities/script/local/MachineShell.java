@@ -76,7 +76,7 @@ final class MachineShell implements RemoteShell {
     }
   }
 
-  private static Future<String> read(InputStream stream) {
+  static Future<String> read(InputStream stream) {
     FutureTask<String> reading =
         new FutureTask<>(
             () -> {

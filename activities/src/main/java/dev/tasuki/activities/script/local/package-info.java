@@ -1,5 +1,6 @@
 /**
- * Runs scripts on the machine of {@code tasuki run}, as its user. Start with {@code LocalPlaces}.
+ * Runs scripts as the user of {@code tasuki run}: on that machine ({@code LocalPlaces}), or through
+ * the user's own ssh ({@code UserSshPlaces}).
  */
 @NullMarked
 package dev.tasuki.activities.script.local;

@@ -20,6 +20,7 @@ import dev.tasuki.configuration.runner.PodRunner;
 import dev.tasuki.configuration.runner.RunnerGrant;
 import dev.tasuki.configuration.runner.SshRunner;
 import dev.tasuki.configuration.runner.SsmRunner;
+import dev.tasuki.configuration.runner.UserSshRunner;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
@@ -194,6 +195,7 @@ final class ScriptSession implements AutoCloseable {
           case SsmRunner ssm -> ssm.stateDirectory();
           // Its state lies in the folder of the run, which a CI job may restore elsewhere.
           case LocalRunner local -> local.key();
+          case UserSshRunner ssh -> ssh.key();
           case JobRunner job -> job.namespace();
           case PodRunner _ -> grant.workload().map(it -> it.namespace() + "/" + it.reference());
         };

@@ -24,7 +24,7 @@ public final class ShellProgram {
   }
 
   /** Makes one word of a value, in which the shell expands nothing. */
-  static String quote(String value) {
+  public static String quote(String value) {
     return "'" + value.replace("'", "'\\''") + "'";
   }
 

@@ -70,7 +70,7 @@ final class ReadingIdentities {
     return switch (runner.place()) {
       case JobRunner job ->
           job.hasApplicationIdentity() ? List.of() : inTargets(runner, job.namespace()).toList();
-      case PodRunner _, LocalRunner _ -> List.of();
+      case PodRunner _, LocalRunner _, UserSshRunner _ -> List.of();
       case SsmRunner ssm ->
           Stream.concat(ssm.instances().stream(), tagged(runner, ssm.ec2Tags())).toList();
       case SshRunner ssh ->

@@ -42,7 +42,7 @@ public record Runner(
           job.source() instanceof JobRunner.FromTemplate template
               ? List.of(template.workload())
               : List.of();
-      case SshRunner _, SsmRunner _, LocalRunner _ -> List.of();
+      case SshRunner _, SsmRunner _, LocalRunner _, UserSshRunner _ -> List.of();
     };
   }
 

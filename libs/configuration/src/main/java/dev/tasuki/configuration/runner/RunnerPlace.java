@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** The settings of the place where a runner's scripts run. */
 public sealed interface RunnerPlace
-    permits JobRunner, LocalRunner, PodRunner, SsmRunner, SshRunner {
+    permits JobRunner, LocalRunner, PodRunner, SsmRunner, SshRunner, UserSshRunner {
   /** Its key in tasuki.yml. */
   String key();
 

@@ -28,9 +28,11 @@ public record RunnerRules(Runner runner) {
     Runner runner = runners.get(name);
     if (runner == null) {
       throw refused(
-          name.equals(LocalRunner.NAME)
-              ? Text.of("runner.local.on-server", listed(runners.keySet()))
-              : Text.of("runner.undeclared", shown(name), listed(runners.keySet())));
+          switch (name) {
+            case LocalRunner.NAME -> Text.of("runner.local.on-server", listed(runners.keySet()));
+            case UserSshRunner.NAME -> Text.of("runner.ssh.on-server", listed(runners.keySet()));
+            default -> Text.of("runner.undeclared", shown(name), listed(runners.keySet()));
+          });
     }
     return new RunnerRules(runner);
   }
@@ -42,7 +44,7 @@ public record RunnerRules(Runner runner) {
   }
 
   public void checkTarget(Target target) {
-    if (runner.place() instanceof LocalRunner) {
+    if (isUsersOwn()) {
       return;
     }
     if (!target.isPlace() && !runner.targets().isEmpty()) {
@@ -84,7 +86,7 @@ public record RunnerRules(Runner runner) {
   public void checkApplies(String input) {
     boolean applies =
         switch (runner.place()) {
-          case SshRunner _, SsmRunner _ -> input.equals("host");
+          case SshRunner _, SsmRunner _, UserSshRunner _ -> input.equals("host");
           case LocalRunner _ -> false;
           case PodRunner _ -> !input.equals("host");
           case JobRunner job ->
@@ -110,6 +112,8 @@ public record RunnerRules(Runner runner) {
                   "ssh.hosts"));
       case SsmRunner ssm ->
           Optional.of(hostAmong(name, ssm.instances(), !ssm.ec2Tags().isEmpty(), "ssm.instances"));
+      case UserSshRunner _ ->
+          Optional.of(name.orElseThrow(() -> refused(Text.of("runner.ssh.host-needed"))));
       case JobRunner _, PodRunner _, LocalRunner _ -> Optional.empty();
     };
   }
@@ -182,9 +186,13 @@ public record RunnerRules(Runner runner) {
     }
     String name = reference.substring(RunnerSecret.PREFIX.length());
     if (!runner.secrets().containsKey(name)) {
-      throw runner.place() instanceof LocalRunner
+      throw isUsersOwn()
           ? refused(
-              Text.of("runner.local.secret", shown(name), shown(LocalRunner.variableOf(name))))
+              Text.of(
+                  "runner.local.secret",
+                  shown(name),
+                  shown(LocalRunner.variableOf(name)),
+                  runner.name()))
           : unlisted(name, "secrets", runner.secrets().keySet());
     }
     if (!identity.secrets().contains(name)) {
@@ -204,6 +212,10 @@ public record RunnerRules(Runner runner) {
     if (!runner.trustsAuthors() && !runner.ungated().contains(digest)) {
       throw refused(Text.of("runner.script.unapproved", runner.name(), digest));
     }
+  }
+
+  private boolean isUsersOwn() {
+    return runner.place() instanceof LocalRunner || runner.place() instanceof UserSshRunner;
   }
 
   private String only(String input, List<String> choices) {

@@ -164,7 +164,7 @@ public final class RunnersReader {
               Optional.empty(),
               in.required("run-as", HostRunnerReader.USER),
               none);
-      case JobRunner _, PodRunner _, LocalRunner _ ->
+      case JobRunner _, PodRunner _, LocalRunner _, UserSshRunner _ ->
           new RunnerIdentity(
               name,
               reads,

@@ -8,6 +8,7 @@ import dev.tasuki.configuration.runner.RunnerIdentity;
 import dev.tasuki.configuration.runner.RunnerPlace;
 import dev.tasuki.configuration.runner.SshRunner;
 import dev.tasuki.configuration.runner.SsmRunner;
+import dev.tasuki.configuration.runner.UserSshRunner;
 import dev.tasuki.values.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +58,7 @@ final class RunnerBinding {
               "workloads",
               pod.workloads().stream()
                   .map(it -> it.namespace() + "/" + it.reference() + " " + it.containers()));
-      case LocalRunner _ -> {}
+      case LocalRunner _, UserSshRunner _ -> {}
     }
   }
 

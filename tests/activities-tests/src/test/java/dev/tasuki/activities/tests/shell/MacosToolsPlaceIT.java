@@ -3,14 +3,14 @@ package dev.tasuki.activities.tests.shell;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import dev.tasuki.activities.script.ScriptState;
 import dev.tasuki.activities.script.shell.ShellPlace;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.message.Text;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * The supervisor without /proc and setsid, and with tools that take only the options of Apple's.

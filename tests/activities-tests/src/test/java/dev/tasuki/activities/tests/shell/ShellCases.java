@@ -160,7 +160,8 @@ abstract class ShellCases {
     byte[] whole = sent.getFirst();
     RemoteShell shell = shell("");
     for (int missing = 2; missing < whole.length; missing += 1 + missing / 8) {
-      assertThat(shell.run(Arrays.copyOf(whole, whole.length - missing), LONG, () -> {}).stdout()).isEmpty();
+      assertThat(shell.run(Arrays.copyOf(whole, whole.length - missing), LONG, () -> {}).stdout())
+          .isEmpty();
     }
     assertThat(end().state()).isEqualTo(new ScriptState.NeverBegan());
 
@@ -467,8 +468,9 @@ abstract class ShellCases {
   }
 
   RemoteShell shell(String profile) {
-    LocalShell shell = new LocalShell(
-        home, List.of("sh", "-c", "unset HOME; read -r PATH <path; " + profile + " sh"));
+    LocalShell shell =
+        new LocalShell(
+            home, List.of("sh", "-c", "unset HOME; read -r PATH <path; " + profile + " sh"));
     return (request, timeout, fence) -> shell.run(delivered(request), timeout, fence);
   }
 
