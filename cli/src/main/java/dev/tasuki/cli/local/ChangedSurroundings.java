@@ -2,9 +2,9 @@ package dev.tasuki.cli.local;
 
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
-import dev.tasuki.configuration.local.SshHop;
-import dev.tasuki.configuration.local.SshPins;
-import dev.tasuki.configuration.local.UserSsh;
+import dev.tasuki.configuration.ssh.SshHop;
+import dev.tasuki.configuration.ssh.SshPins;
+import dev.tasuki.configuration.ssh.UserSsh;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Text;
 import java.nio.file.Path;

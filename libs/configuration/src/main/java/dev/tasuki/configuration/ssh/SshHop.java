@@ -1,4 +1,4 @@
-package dev.tasuki.configuration.local;
+package dev.tasuki.configuration.ssh;
 
 import java.util.List;
 import java.util.Optional;

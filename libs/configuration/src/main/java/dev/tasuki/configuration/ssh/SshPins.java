@@ -1,4 +1,4 @@
-package dev.tasuki.configuration.local;
+package dev.tasuki.configuration.ssh;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.SYNC;

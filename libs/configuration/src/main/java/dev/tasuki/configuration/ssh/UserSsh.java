@@ -1,7 +1,8 @@
-package dev.tasuki.configuration.local;
+package dev.tasuki.configuration.ssh;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.tasuki.configuration.local.LauncherVariables;
 import dev.tasuki.configuration.runner.LocalRunner;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
