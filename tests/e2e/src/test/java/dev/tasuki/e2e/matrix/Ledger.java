@@ -8,6 +8,7 @@ import dev.tasuki.sandbox.fake.Moment;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,6 +30,7 @@ final class Ledger implements AutoCloseable {
   private final Set<Entry> forbidden = ConcurrentHashMap.newKeySet();
   private final Set<Entry> failing = ConcurrentHashMap.newKeySet();
   private final List<Ask> changes = new CopyOnWriteArrayList<>();
+  private final Map<Entry, Long> lastAsked = new ConcurrentHashMap<>();
   private final List<String> turns = new ArrayList<>();
   private final LoopbackHttp http;
 
@@ -108,8 +110,10 @@ final class Ledger implements AutoCloseable {
     if (ask.what() == Ask.What.CHANGE) {
       arrived.accept(ask);
     }
+    long received = System.nanoTime();
+    lastAsked.put(ask.entry(), received);
     turn(ask);
-    if (!barriers.pass(ask, Moment.BEFORE_EFFECT)) {
+    if (!barriers.pass(ask, Moment.BEFORE_EFFECT) || hasExpired(ask, received)) {
       return Optional.empty();
     }
     turn(ask);
@@ -127,6 +131,17 @@ final class Ledger implements AutoCloseable {
     return barriers.pass(ask, Moment.AFTER_EFFECT)
         ? Optional.of(new LoopbackHttp.Response(200, "text/plain", Content.of(said)))
         : Optional.empty();
+  }
+
+  /**
+   * A busy machine may hold a change for longer than its action declares. If its run has waited
+   * that long before it asked again, the change is lost, as it would be at a target that keeps its
+   * word.
+   */
+  private boolean hasExpired(Ask ask, long received) {
+    return ask.what() == Ask.What.CHANGE
+        && lastAsked.getOrDefault(ask.entry(), received) - received
+            > LedgerAction.REQUEST.plusSeconds(1).toNanos();
   }
 
   /** What is safe sets a value; a token counts once; everything else counts each time. */
