@@ -10,7 +10,7 @@
     <div class="grow">
       <p class="muted"><a href="/console/runbooks">${words.text("web.nav.runbooks")}</a> / ${runbook.id()}</p>
       <h1>${runbook.title()}</h1>
-      <p class="muted facts">@template.parts.badge(tone = Tone.ofRisk(page.risk()), label = words.risk(page.risk()))<span>${runbook.category()}</span><span>${runbook.owner()}</span></p>
+      <p class="muted facts">@template.parts.badge(tone = Tone.ofRisk(page.risk()), label = words.risk(page.risk()))@if(!runbook.category().isEmpty())<span>${runbook.category()}</span>@endif@if(!runbook.owner().isEmpty())<span>${runbook.owner()}</span>@endif</p>
       <p class="lead">${runbook.summary().orElse("")}</p>
     </div>
   </header>

@@ -1,5 +1,6 @@
 package dev.tasuki.testrunner;
 
+import dev.tasuki.runbook.testing.RunbookTest;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.runbook.pinned.GroupsNamed;
@@ -96,6 +97,7 @@ final class RunbookTestRun implements Surroundings {
 
   private List<String> groups() {
     SortedSet<String> groups = new TreeSet<>(GroupsNamed.in(runbook));
+    groups.add(RunbookTest.ownerOf(runbook.definition()));
     groups.add(test.target().owner());
     groups.remove("");
     return List.copyOf(groups);

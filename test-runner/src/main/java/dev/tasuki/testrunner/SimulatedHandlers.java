@@ -1,5 +1,6 @@
 package dev.tasuki.testrunner;
 
+import dev.tasuki.runbook.testing.RunbookTest;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;
@@ -94,7 +95,7 @@ final class SimulatedHandlers {
     now = at;
     return switch (name) {
       case ActivityNames.GATE_POLICY ->
-          ShippedPolicy.of(arguments.get(0, GateRequest.class), runbook.definition().owner());
+          ShippedPolicy.of(arguments.get(0, GateRequest.class), RunbookTest.ownerOf(runbook.definition()));
       case ActivityNames.SWITCHES ->
           new SwitchWaits(arguments.get(0, SwitchWait.class).run().workflowId());
       case ActivityNames.TARGET -> named(arguments.get(0, TargetRequest.class).name());
@@ -108,7 +109,7 @@ final class SimulatedHandlers {
   private Target named(String name) {
     if (target.equals(Target.none())) {
       // Without an owner, nobody could pass a gate there.
-      return new Target(name, "cluster", "", "", "production", runbook.definition().owner());
+      return new Target(name, "cluster", "", "", "production", RunbookTest.ownerOf(runbook.definition()));
     }
     String kind = name.equals(target.account()) ? "account" : target.kind();
     return new Target(

@@ -58,7 +58,9 @@ final class RunbookText {
         .summary()
         .ifPresent(summary -> text.line(0, TerminalText.line(summary, LONGEST_SUMMARY)));
     text.line(0, Text.of("cli.describe.target", definition.target().word()).in(language));
-    text.line(0, Text.of("cli.describe.owner", definition.owner()).in(language));
+    if (!definition.owner().isEmpty()) {
+      text.line(0, Text.of("cli.describe.owner", definition.owner()).in(language));
+    }
     PinnedRunbook pinned = runbook.pin(language.getLanguage());
     List<PlannedStep> steps = PlannedSteps.of(pinned, Template::text);
     text.line(0, "");

@@ -27,7 +27,7 @@ record DefinitionChanges(String path, Findings findings) {
     }
     if (!old.owner().equals(now.owner())) {
       findings.add(
-          ChangeKind.TARGET, path, Text.of("meaning.owner.changed", old.owner(), now.owner()));
+          ChangeKind.TARGET, path, Text.of("meaning.owner.changed", owner(old), owner(now)));
       findings.explain(old, "owner");
     }
     if (!now.premise().containsAll(old.premise())) {
@@ -55,6 +55,10 @@ record DefinitionChanges(String path, Findings findings) {
       findings.explain(old, "triggers");
     }
     remainder(old, now);
+  }
+
+  private static String owner(RunbookDefinition runbook) {
+    return runbook.owner().isEmpty() ? "-" : runbook.owner();
   }
 
   /** Returns whether the entry, which lists all changed triggers, was added. */

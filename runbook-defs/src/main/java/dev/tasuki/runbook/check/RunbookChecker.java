@@ -42,6 +42,7 @@ public final class RunbookChecker {
   private static final List<Applied> RULES =
       List.of(
           everywhere(new ActionsKnown()),
+          inRunbooks(new TargetNamed()),
           everywhere(new InputsFit()),
           everywhere(new ScriptsFit()),
           everywhere(new RunsFit()),

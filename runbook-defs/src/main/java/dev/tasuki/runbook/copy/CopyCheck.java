@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.copy;
 
+import dev.tasuki.runbook.parse.shortform.ShortForms;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.library.RunbookFolders;
 import dev.tasuki.runbook.library.ShippedFiles;
@@ -124,7 +125,7 @@ public final class CopyCheck {
 
   /** With limits as they are written: a new value outdates no translation. */
   private static Optional<ParsedFile> parsed(Optional<SourceText> source) {
-    return source.flatMap(text -> FileParser.parse(expanded(text), new Problems()));
+    return source.flatMap(text -> FileParser.parse(ShortForms.expanded(expanded(text)), new Problems()));
   }
 
   private static YamlFile expanded(SourceText text) {

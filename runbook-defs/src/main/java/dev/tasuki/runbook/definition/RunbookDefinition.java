@@ -13,7 +13,8 @@ import java.util.TreeMap;
  * A runbook.
  *
  * @param id kebab-case; also the Temporal workflow type
- * @param owner group that answers for it, with {@code @}
+ * @param category empty if it has none
+ * @param owner group that answers for it, with {@code @}; empty if it names none
  * @param draft present only while it awaits its author's review, so other runbooks keep their
  *     digests
  * @param symptoms what users see, in their words; the search reads them

@@ -14,14 +14,16 @@ import java.util.TreeMap;
  *
  * @param opensOptionals whether an optional counts as its value where that is needed; false only in
  *     runs that began under older rules
+ * @param trimsText whether conversions such as {@code int} ignore white space around a text;
+ *     likewise false only under older rules
  */
-public record Bindings(SortedMap<String, Object> variables, boolean opensOptionals) {
+public record Bindings(SortedMap<String, Object> variables, boolean opensOptionals, boolean trimsText) {
   public Bindings {
     variables = Collections.unmodifiableSortedMap(new TreeMap<>(variables));
   }
 
   public Bindings(SortedMap<String, Object> variables) {
-    this(variables, true);
+    this(variables, true, true);
   }
 
   public static Bindings of(Map<String, Object> variables) {
@@ -32,6 +34,6 @@ public record Bindings(SortedMap<String, Object> variables, boolean opensOptiona
   public Bindings with(String name, Object value) {
     SortedMap<String, Object> more = new TreeMap<>(variables);
     more.put(name, value);
-    return new Bindings(more, opensOptionals);
+    return new Bindings(more, opensOptionals, trimsText);
   }
 }

@@ -73,6 +73,7 @@ final class CelEnvironment {
             .setOptions(OPTIONS)
             .addFunctionBindings(HouseFunctions.bindings())
             .addFunctionBindings(OptionalOperands.bindings())
+            .addFunctionBindings(TrimmedConversions.binding())
             .addLibraries(CelExtensions.optional(), CelExtensions.strings())
             .build();
   }

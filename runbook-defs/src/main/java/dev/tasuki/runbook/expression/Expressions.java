@@ -54,7 +54,7 @@ public final class Expressions {
 
   /** The names are sorted; lists are much quicker to compare than sorted sets. */
   private record Key(
-      String text, Optional<Long> part, List<String> names, boolean opensOptionals) {}
+      String text, Optional<Long> part, List<String> names, boolean opensOptionals, boolean trimsText) {}
 
   /** The value, of the kinds that {@link Bindings} names. */
   public static Object evaluate(Expression expression, Bindings bindings) {
@@ -231,7 +231,7 @@ public final class Expressions {
   private static Program program(String text, Optional<CelExpr> part, Bindings bindings) {
     List<String> names = new ArrayList<>(bindings.variables().keySet());
     names.removeAll(ROOTS);
-    Key key = new Key(text, part.map(CelExpr::id), names, bindings.opensOptionals());
+    Key key = new Key(text, part.map(CelExpr::id), names, bindings.opensOptionals(), bindings.trimsText());
     Program known = PROGRAMS.get(key);
     if (known != null) {
       return known;
@@ -244,10 +244,12 @@ public final class Expressions {
       CelAbstractSyntaxTree whole = parsed.result().getAst();
       CelAbstractSyntaxTree written =
           part.map(it -> CelAbstractSyntaxTree.newParsedAst(it, whole.getSource())).orElse(whole);
+      CelAbstractSyntaxTree opened =
+          bindings.opensOptionals() ? OptionalOperands.opened(written) : written;
       CelAbstractSyntaxTree tree =
           CHECKERS
               .of(parsed, types)
-              .check(bindings.opensOptionals() ? OptionalOperands.opened(written) : written)
+              .check(bindings.trimsText() ? TrimmedConversions.in(opened) : opened)
               .getAst();
       Program program = PLANNER.plan(tree);
       if (PROGRAMS.size() >= MOST_PROGRAMS) {

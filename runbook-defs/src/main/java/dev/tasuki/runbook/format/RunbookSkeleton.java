@@ -13,8 +13,6 @@ public final class RunbookSkeleton {
     return """
     runbook: %s
     title: Restart a Deployment
-    category: workload
-    owner: "@sre"
     summary: >-
       Say when somebody runs this, and what it does.
     target: cluster
@@ -25,20 +23,17 @@ public final class RunbookSkeleton {
     steps:
       - id: before
         title: Read the Deployment
-        action: kubernetes.get
-        with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.name}" }
+        kubernetes.get: { kind: Deployment, namespace: "${params.namespace}", name: "${params.name}" }
       - when: steps.before.replicas == 0
         finish: { outcome: no-action, message: "${params.name} has no pods to restart." }
       - id: restart
         title: Restart its pods
         gate: Restart ${params.name} in ${params.namespace}?
-        action: kubernetes.rollout
-        with: { op: restart, kind: Deployment, namespace: "${params.namespace}", name: "${params.name}" }
+        kubernetes.rollout: { op: restart, kind: Deployment, namespace: "${params.namespace}", name: "${params.name}" }
         undo: { none: The new pods are like the old ones. }
       - id: healthy
         title: Wait until the new pods stay Ready
-        action: kubernetes.rollout-status
-        with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.name}" }
+        kubernetes.rollout-status: { kind: Deployment, namespace: "${params.namespace}", name: "${params.name}" }
         until: result.done
         stable: 15s
         within: 10m

@@ -67,7 +67,7 @@ public final class Linker {
     BlockCopies copies = new BlockCopies(file, directory, catalogue, problems);
     ParsedRunbook parsed =
         RolesFilled.of(TypedInputs.of(copies.copy(), catalogue, directory), roles);
-    return new Copied(parsed, copies.blocks(), problems);
+    return new Copied(DefaultLock.added(parsed, catalogue), copies.blocks(), problems);
   }
 
   public Directory directory() {

@@ -107,4 +107,9 @@ public final class PlacedStep {
   public String toString() {
     return "PlacedStep[" + step.name() + "]";
   }
+
+  /** Whether it, or anything around it, has a lock. */
+  public boolean isLocked() {
+    return outwards().stream().anyMatch(placed -> !placed.step().cover().allLocks().isEmpty());
+  }
 }

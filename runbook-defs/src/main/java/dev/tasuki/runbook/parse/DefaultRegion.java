@@ -26,7 +26,7 @@ public final class DefaultRegion {
   static final String KEY = "region";
 
   /** The keys below which further steps stand. Others hold data, which may look like a step. */
-  static final Set<String> STEPS =
+  public static final Set<String> STEPS =
       Set.of(
           "preflight",
           "decide",

@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.parse;
 
+import dev.tasuki.runbook.parse.shortform.ShortForms;
 import dev.tasuki.catalogue.aws.operation.AwsSpelling;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.message.Text;
@@ -22,7 +23,7 @@ public final class FileParser {
 
   /** The file as far as it can be read; empty with problems if it is none of the language. */
   public static Optional<ParsedFile> parse(SourceText source, Problems problems) {
-    YamlFile file = YamlFile.read(source);
+    YamlFile file = ShortForms.expanded(YamlFile.read(source));
     return parse(Limits.of(List.of(file), Map.of()).filled(file), problems);
   }
 

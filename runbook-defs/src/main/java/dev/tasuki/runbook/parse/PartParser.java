@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.parse;
 
+import dev.tasuki.runbook.parse.shortform.ScriptDefaults;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Cover;
@@ -85,6 +86,7 @@ final class PartParser {
     String title = top.text("title").orElse(name);
     var _ = top.word("replaces", Keywords.REPLACED);
     top.skip(LimitsParser.KEY);
+    ScriptDefaults.KEYS.forEach(top::skip);
     var _ = top.text(DefaultRegion.KEY);
     Optional<String> summary = top.text("summary");
     List<Parameter> parameters = new ParameterParser(file).parameters(top.entries("parameters"));

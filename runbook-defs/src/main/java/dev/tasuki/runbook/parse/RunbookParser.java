@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.parse;
 
+import dev.tasuki.runbook.parse.shortform.ScriptDefaults;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Cover;
@@ -49,21 +50,19 @@ final class RunbookParser {
         scalar ->
             NameRules.checkId(
                 scalar, Text.of("subject.id.of", Text.of("word.runbook")), file.problems));
-    String title = top.requireText("title").orElse("");
-    String category = top.requireText("category").orElse("");
-    String owner = owner();
+    String name = id.map(Scalar::text).orElse("");
+    String title = top.text("title").orElse(name);
+    String category = top.text("category").orElse("");
     var _ = top.word("replaces", Keywords.REPLACED);
     top.skip(LimitsParser.KEY);
     top.skip(Skeletons.EXTENDS);
     top.skip(Skeletons.FILL);
+    ScriptDefaults.KEYS.forEach(top::skip);
     var _ = top.text(DefaultRegion.KEY);
     Optional<String> summary = top.text("summary");
     Optional<Boolean> draft = top.bool("draft");
     List<String> symptoms = top.texts("symptoms").stream().map(Scalar::text).toList();
-    TargetKind target =
-        top.require("target")
-            .flatMap(value -> top.word("target", Keywords.TARGETS))
-            .orElse(TargetKind.NONE);
+    TargetKind target = target();
     Duration maxDuration = top.duration("max-duration").orElse(DEFAULT_MAX_DURATION);
     List<Parameter> parameters = new ParameterParser(file).parameters(top.entries("parameters"));
     List<Trigger> triggers = triggers();
@@ -76,10 +75,12 @@ final class RunbookParser {
     Optional<Template> temporary = top.text("temporary").map(Template::new);
     SortedMap<String, Expression> outputs =
         ValueParser.expressions(file, top.entries("outputs"), Text.of("subject.output"));
+    String owner =
+        owner(temporary.isPresent() || triggers.stream().anyMatch(it -> it.schedule().isPresent()));
     top.done();
     RunbookDefinition definition =
         new RunbookDefinition(
-            id.map(Scalar::text).orElse(""),
+            name,
             title,
             category,
             owner,
@@ -99,8 +100,18 @@ final class RunbookParser {
     return new ParsedRunbook(FileKind.RUNBOOK, definition, file.sources, file.broken);
   }
 
-  private String owner() {
-    Optional<Scalar> owner = top.requireScalar("owner");
+  private TargetKind target() {
+    if (top.isBlank("target")) {
+      var _ = top.require("target");
+    }
+    return top.word("target", Keywords.TARGETS).orElse(TargetKind.NONE);
+  }
+
+  private String owner(boolean needed) {
+    if (needed || top.isBlank("owner")) {
+      var _ = top.require("owner", Optional.of(Text.of("owner.needed.hint")).filter(_ -> needed));
+    }
+    Optional<Scalar> owner = top.scalar("owner");
     owner.ifPresent(scalar -> ValueParser.checkGroup(file, scalar, Text.of("subject.owner")));
     return owner.map(Scalar::text).orElse("");
   }

@@ -53,11 +53,12 @@ public enum StepKey {
   UNDO(
       "undo",
       Where.ACTION,
-      "Steps that take the change back, or { none: WHY }; the catalogue's inverse if left out."),
+      "Steps that take the change back, or { none: WHY }, or for a script another script; the catalogue's inverse if left out."),
   PROBE(
       "probe",
       Where.ACTION,
       "A read that finds out whether a lost attempt happened: { action, with, happened }."),
+  VERIFY("verify", Where.COVERING, "{ none: WHY } says why no read waits for the effect."),
   RISK("risk", Where.ACTION, "A higher risk than the catalogue's."),
   MODE("mode", Where.RUN, "How far the child goes: diagnose, propose or execute."),
   WAIT("wait", Where.RUN, "Whether the child's end is awaited; true if left out."),
@@ -132,7 +133,7 @@ public enum StepKey {
   /** Whether a step of a guard may have it. */
   public boolean inGuards() {
     return switch (this) {
-      case UNTIL, STATUS, RETRY_FROM, GATE, GUARDS, LOCK, FINALLY, UNDO, PROBE, RISK -> false;
+      case UNTIL, STATUS, RETRY_FROM, GATE, GUARDS, LOCK, FINALLY, UNDO, PROBE, VERIFY, RISK -> false;
       case ID,
           TITLE,
           WHEN,
@@ -189,7 +190,7 @@ public enum StepKey {
           case FOREACH -> Text.of("misplaced.foreach.hint");
           case OTHERWISE -> Text.of("misplaced.choose.hint");
           case ON_TIMEOUT -> Text.of("misplaced.late.hint");
-          case ID, TITLE, WHEN, ON_FAILURE, TARGET, MODE, WAIT -> Text.EMPTY;
+          case ID, TITLE, WHEN, ON_FAILURE, TARGET, VERIFY, MODE, WAIT -> Text.EMPTY;
         };
     return Optional.of(hint).filter(text -> !text.isEmpty());
   }

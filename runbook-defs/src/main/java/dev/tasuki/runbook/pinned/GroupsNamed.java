@@ -15,6 +15,7 @@ public final class GroupsNamed {
     SortedSet<String> groups = new TreeSet<>();
     add(runbook.definition(), groups);
     runbook.runbooks().values().forEach(child -> add(child, groups));
+    groups.remove("");
     return groups;
   }
 

@@ -6,6 +6,8 @@ import static dev.tasuki.runbook.schema.SchemaParts.ref;
 import static dev.tasuki.runbook.schema.SchemaParts.required;
 import static dev.tasuki.runbook.schema.SchemaParts.schema;
 
+import dev.tasuki.runbook.parse.shortform.ScriptDefaults;
+import dev.tasuki.catalogue.script.ListHosts;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.ContractSchema;
@@ -39,6 +41,7 @@ final class InputSchema {
   static void define(Catalogue catalogue, Map<String, Object> definitions) {
     definitions.put("action", names(catalogue));
     List<Object> choices = new ArrayList<>();
+    Map<String, Object> calls = new LinkedHashMap<>();
     for (ActionContract<?, ?> contract : catalogue.all()) {
       List<Input> inputs = ContractSchema.of(contract).inputs();
       String name = "inputs." + contract.name();
@@ -46,10 +49,21 @@ final class InputSchema {
           contract.variants().open().isPresent() ? contract.variants().by() : List.of();
       Map<String, Object> fields = fields("Inputs of " + contract.name() + ".", inputs, open);
       contract.variants().open().ifPresent(other -> known(fields, other.input(), inputs, open));
-      definitions.put(
-          name, ScriptRules.applyTo(contract.name()) ? script(contract.name(), inputs) : fields);
+      boolean inherits = contract.name().equals(ListHosts.NAME);
+      if (inherits) {
+        fields.remove("required");
+      }
+      boolean isScript = ScriptRules.applyTo(contract.name());
+      definitions.put(name, isScript ? script(contract.name(), inputs) : fields);
+      calls.put(
+          contract.name(),
+          schema(
+              "description",
+              contract.summary(),
+              "anyOf",
+              List.of(ref(name), schema("type", isScript ? List.of("string", "boolean") : "null"))));
       Map<String, Object> then = schema("properties", schema("with", ref(name)));
-      if (inputs.stream().anyMatch(Input::required)) {
+      if (!inherits && inputs.stream().anyMatch(Input::required)) {
         then.put("required", List.of("with"));
       }
       Map<String, Object> chosen = required("action");
@@ -57,6 +71,22 @@ final class InputSchema {
       choices.add(schema("if", chosen, "then", then));
     }
     definitions.put("inputsOfAction", schema("allOf", choices));
+    definitions.put("actionAsKey", schema("properties", calls));
+  }
+
+  /** The inputs of scripts that a file, a group or a step can give to those inside it. */
+  static Map<String, Object> scriptDefaults() {
+    Map<String, Object> keys = new LinkedHashMap<>();
+    for (String key : ScriptDefaults.KEYS) {
+      keys.put(
+          key,
+          schema(
+              "description",
+              "The default of this input for the scripts inside; null removes an inherited one.",
+              "anyOf",
+              List.of(ref("inputs.script.run/properties/" + key), schema("type", "null"))));
+    }
+    return keys;
   }
 
   /** A script may stand in a file, and the names of its variables are never computed. */
@@ -67,6 +97,9 @@ final class InputSchema {
       property.putAll(value(input.type(), input));
       if (input.name().equals("outputs")) {
         property.put("additionalProperties", schema("enum", outputTypes()));
+      } else if (input.type() instanceof ValueType.Mapping) {
+        property.put(
+            "additionalProperties", schema("type", List.of("string", "number", "boolean", "null")));
       }
       properties.put(input.name(), property);
       LiteralInputs.FILE_KEYS.forEach(
@@ -82,8 +115,8 @@ final class InputSchema {
             }
           });
     }
-    Map<String, Object> fields = object("Inputs of " + action + ".", List.of("runner"), properties);
-    fields.put("oneOf", List.of(required("script"), required("file")));
+    Map<String, Object> fields = object("Inputs of " + action + ".", List.of(), properties);
+    fields.put("not", required("script", "file"));
     return fields;
   }
 

@@ -79,20 +79,21 @@ public final class LanguageSchema {
   private void runbook() {
     Map<String, Object> keys = new LinkedHashMap<>();
     keys.put("runbook", id(FileKind.RUNBOOK.meaning(), SchemaParts.KEBAB));
-    keys.put("title", text("The text that is shown."));
+    keys.put("title", text("The title that is shown; the id if left out."));
     keys.put("category", text("A word to find it by, such as node."));
-    keys.put("owner", ref("group", "The group that keeps it, in quotes: \"@platform-sre\"."));
+    keys.put("owner", ref("group", "The group that keeps it, in quotes: \"@platform-sre\". Needed with a schedule or temporary."));
     keys.put("replaces", REPLACES);
     keys.put("region", text("The region of each call in this file that takes one and names none."));
     keys.put("summary", text("What it is for, in a sentence or two."));
     keys.put(
         "symptoms", list("What responders observe; used by the search.", text("A short phrase.")));
-    keys.put("target", word("The kind of place a run has.", Keywords.TARGETS.keySet()));
+    keys.put("target", word("The kind of place a run has; none if left out.", Keywords.TARGETS.keySet()));
     keys.put(
         "max-duration",
         duration(
             "How long it may work, not counting waits, approvals, forms and holds; then it is held before its next"
                 + " change. 2h if left out."));
+    keys.putAll(InputSchema.scriptDefaults());
     keys.put("parameters", parameters());
     keys.put("limits", limits());
     keys.put("triggers", list("What starts it without a person.", ref("trigger")));
@@ -132,7 +133,7 @@ public final class LanguageSchema {
     Map<String, Object> runbook =
         object(
             FileKind.RUNBOOK.meaning(),
-            List.of("runbook", "title", "category", "owner", "target"),
+            List.of("runbook"),
             keys);
     runbook.put(
         "anyOf",
@@ -169,6 +170,7 @@ public final class LanguageSchema {
     keys.put("replaces", REPLACES);
     keys.put("region", text("The region of each call in this file that takes one and names none."));
     keys.put("summary", text("What it is for, in a sentence or two."));
+    keys.putAll(InputSchema.scriptDefaults());
     keys.put("parameters", parameters());
     keys.put("limits", limits());
     keys.put("steps", list("What it does.", ref("step")));

@@ -13,6 +13,8 @@ import static dev.tasuki.runbook.schema.SchemaParts.text;
 import static dev.tasuki.runbook.schema.SchemaParts.whole;
 import static dev.tasuki.runbook.schema.SchemaParts.word;
 
+import dev.tasuki.catalogue.script.RunScript;
+import dev.tasuki.runbook.parse.shortform.ShortForms;
 import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.runbook.parse.StepKey;
 import dev.tasuki.runbook.parse.StepKind;
@@ -23,6 +25,9 @@ import java.util.Map;
 
 /** A step: the key that says what it does, and the keys beside it. */
 final class StepSchema {
+  /** Only the name of an action is a key with a dot. */
+  private static final Map<String, Object> ACTION_KEYS = schema("\\.", schema());
+
   private StepSchema() {}
 
   static void define(Map<String, Object> definitions) {
@@ -40,11 +45,17 @@ final class StepSchema {
         }
       }
     }
+    properties.putAll(InputSchema.scriptDefaults());
+    properties.put(
+        ShortForms.SUCCEEDS_WITHIN,
+        duration("Repeats a script.read until it exits with 0, for at most this long."));
+    Map<String, Object> repeats =
+        schema("anyOf", List.of(required("until"), required(ShortForms.SUCCEEDS_WITHIN)));
     List.of("every", "stable", "within", "status", "give-up", "retry-from")
         .forEach(
             key ->
                 dependencies.put(
-                    key, schema("allOf", List.of(dependencies.get(key), required("until")))));
+                    key, schema("allOf", List.of(dependencies.get(key), repeats))));
     dependencies.put(
         "until", schema("allOf", List.of(dependencies.get("until"), required("within"))));
     dependencies.put("choose", List.of("otherwise"));
@@ -54,7 +65,10 @@ final class StepSchema {
         "oneOf",
         StepKind.ALL.stream().filter(k -> k != StepKind.LOOP).map(StepSchema::is).toList());
     step.put("dependencies", dependencies);
-    step.put("allOf", List.of(ref("inputsOfAction")));
+    step.put("if", schema("anyOf", List.of(required(RunScript.NAME), schema("required", List.of("action"), "properties", schema("action", schema("const", RunScript.NAME))))));
+    step.put("else", schema("properties", schema("undo", schema("not", schema("type", "string")))));
+    step.put("patternProperties", ACTION_KEYS);
+    step.put("allOf", List.of(ref("inputsOfAction"), ref("actionAsKey")));
     definitions.put("step", step);
     definitions.put("steps", list("Steps, in order.", ref("step")));
     definitions.put("partialStep", partialStep(properties));
@@ -72,14 +86,20 @@ final class StepSchema {
         SchemaParts.word(
             "In a skeleton: whether a runbook must fill this step.",
             List.of("required", "optional")));
-    return object("Some keys of a step.", List.of(), keys);
+    Map<String, Object> step = object("Some keys of a step.", List.of(), keys);
+    step.put("patternProperties", ACTION_KEYS);
+    return step;
   }
 
   private static Map<String, Object> is(StepKind kind) {
     return switch (kind) {
       case LOOP -> required("steps", "foreach");
       case WAIT -> schema("required", List.of("wait"), "not", required("run"));
-      case ACTION, RUN, GROUP, PARALLEL, CHOOSE, ASK, SET, ASSERT, FINISH -> required(kind.word());
+      case ACTION ->
+          schema(
+              "not",
+              schema("propertyNames", schema("not", schema("pattern", "^action$|\\."))));
+      case RUN, GROUP, PARALLEL, CHOOSE, ASK, SET, ASSERT, FINISH -> required(kind.word());
     };
   }
 
@@ -128,6 +148,8 @@ final class StepSchema {
       case LOCK -> ref("lock", meaning);
       case FINALLY, OTHERWISE -> steps(meaning, 0);
       case UNDO -> undo(meaning);
+      case VERIFY ->
+          object(meaning, List.of("none"), schema("none", text("Why nothing can show it.")));
       case PROBE -> ref("probe", meaning);
       case WAIT -> bool(meaning);
       case FOREACH -> loop(meaning);
@@ -147,7 +169,7 @@ final class StepSchema {
   }
 
   private static Map<String, Object> undo(String meaning) {
-    return schema("description", meaning, "anyOf", List.of(ref("steps"), ref("undoNone")));
+    return schema("description", meaning, "anyOf", List.of(ref("steps"), ref("undoNone"), schema("type", "string")));
   }
 
   static Map<String, Object> expressions(String meaning) {

@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.script;
 
+import dev.tasuki.runbook.parse.shortform.ShortForms;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.expression.TemplateText;
@@ -45,13 +46,13 @@ public final class LiteralInputs {
 
   private LiteralInputs() {}
 
-  /** The files with their skeletons filled in, and their literal inputs loaded. */
+  /** The files with skeletons filled in, short forms expanded and literal inputs loaded. */
   public static List<List<YamlFile>> loaded(List<List<YamlFile>> layers) {
     // A skeleton's files lie beside the skeleton. But only the filled skeleton tells the action of
     // a step whose inputs come from the runbook, so files are read both before and after.
     return each(
         Skeletons.expanded(each(layers, LiteralInputs::withFiles)),
-        file -> rewritten(withFiles(file), (_, input) -> escaped(input)));
+        file -> rewritten(withFiles(ShortForms.expanded(file)), (_, input) -> escaped(input)));
   }
 
   /** Whether this input of the action is taken as it is written. */
@@ -132,17 +133,19 @@ public final class LiteralInputs {
 
   private static Mapping inStep(Mapping step, BiFunction<Mapping, Entry, Entry> change) {
     boolean isScript =
-        step.entry("action").map(Entry::value).orElse(null) instanceof Scalar action
-            && ScriptRules.applyTo(action.text());
+        (step.entry("action").map(Entry::value).orElse(null) instanceof Scalar action
+            && ScriptRules.applyTo(action.text()))
+            || step.entries().stream().map(Entry::name).anyMatch(ScriptRules::applyTo);
     List<Entry> entries = new ArrayList<>();
     for (Entry entry : step.entries()) {
       YamlNode value = entry.value();
-      if (isScript && entry.name().equals("with") && value instanceof Mapping with) {
+      boolean isInputs = entry.name().equals("with") || ScriptRules.applyTo(entry.name());
+      if (isScript && isInputs && value instanceof Mapping with) {
         value =
             new Mapping(
                 with.place(),
                 with.entries().stream().map(input -> change.apply(with, input)).toList());
-      } else if (!DATA.contains(entry.name())) {
+      } else if (!DATA.contains(entry.name()) && !entry.name().contains(".")) {
         value = below(value, change);
       }
       entries.add(new Entry(entry.key(), value));

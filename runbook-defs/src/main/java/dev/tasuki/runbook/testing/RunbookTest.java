@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.testing;
 
+import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.values.problem.Place;
 import java.util.List;
 
@@ -13,5 +14,10 @@ import java.util.List;
 public record RunbookTest(String runbook, Place place, List<RunbookTestCase> cases) {
   public RunbookTest {
     cases = List.copyOf(cases);
+  }
+
+  /** The group that owns the simulated target, and approves the gates of a test. */
+  public static String ownerOf(RunbookDefinition runbook) {
+    return runbook.owner().isEmpty() ? "@test-owners" : runbook.owner();
   }
 }

@@ -96,7 +96,7 @@ final class SettingParser {
             "test-account",
             "us-east-1",
             PRODUCTION,
-            context.runbook.definition().owner(),
+            RunbookTest.ownerOf(context.runbook.definition()),
             Optional.empty(),
             Optional.of("123456789012"),
             kind == TargetKind.CLUSTER ? Optional.of("test-cluster") : Optional.empty());

@@ -188,7 +188,7 @@ final class ExpressionsTest {
         "size(steps.fleet.items[1].zone) > 0"
       })
   void whereAnOlderRunMeetsAnUnopenedOptionalTheMessageSaysHowToOpenIt(String text) {
-    Bindings older = new Bindings(BINDINGS.variables(), false);
+    Bindings older = new Bindings(BINDINGS.variables(), false, false);
     assertThatThrownBy(() -> Expressions.evaluate(new Expression(text), older))
         .hasMessageEndingWith("if one may be absent, open it: .orValue(…)");
   }

@@ -1,5 +1,8 @@
 package dev.tasuki.runbook.check.input;
 
+import dev.tasuki.configuration.systems.NamedSystem;
+import dev.tasuki.configuration.outbound.Hosts;
+import java.net.URI;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.targets.PodWork;
 import dev.tasuki.problem.RunbookError;
@@ -47,6 +50,28 @@ public final class NamesConfigured implements Rule {
     for (ConfiguredList list : ConfiguredList.usedBy(call.action())) {
       call.literal(list.input()).ifPresent(name -> check(list, name, call));
     }
+    if (!configuration.systems().allowLoopback()) {
+      call.literal("system")
+          .map(configuration.systems().byName()::get)
+          .ifPresent(system -> checkAddress(system, call));
+    }
+  }
+
+  /** This stays a warning, since a worker may allow what this file does not. */
+  private static void checkAddress(NamedSystem system, Call call) {
+    system
+        .setting("url")
+        .map(url -> URI.create(url).getHost())
+        .or(() -> system.setting("host"))
+        .filter(Hosts::isLoopback)
+        .ifPresent(
+            host ->
+                call.subject()
+                    .warning(
+                        RunbookError.ADDRESS_REFUSED,
+                        call.place("system"),
+                        Text.of("name.on-loopback", system.name(), host),
+                        Text.of("name.on-loopback.hint")));
   }
 
   private void check(ConfiguredList list, String name, Call call) {

@@ -12,9 +12,7 @@ public final class LockAroundDisruption implements Rule {
   @Override
   public void check(Subject subject) {
     for (PlacedStep node : subject.outline().placedSteps()) {
-      boolean locked =
-          node.outwards().stream().anyMatch(placed -> !placed.step().cover().allLocks().isEmpty());
-      if (subject.risks(node.step(), Risk.DISRUPTIVE) && !locked) {
+      if (subject.risks(node.step(), Risk.DISRUPTIVE) && !node.isLocked()) {
         subject.error(
             RunbookError.LOCK_MISSING,
             subject.sources().place(node.step(), "action"),

@@ -17,7 +17,7 @@ import java.util.Set;
 
 /**
  * Checks that a step of risk {@code disruptive} or higher is followed by a read that waits for
- * recovery, or that the exit code or output of a command is checked.
+ * recovery, or that the exit code or output of a command is checked, unless the author says why not.
  */
 public final class VerifyAfterDisruption implements Rule {
   /** These end only when AWS shows their effect. */
@@ -49,16 +49,39 @@ public final class VerifyAfterDisruption implements Rule {
           // The step of a workflow likewise waits for its end, and fails if it does.
           && subject.facts(action).filter(facts -> facts.repeat() == Repeat.ATTACH).isEmpty()
           && !waiting.contains(node)
-          && waiting.stream().noneMatch(placed -> StepOrder.follows(placed, node))) {
-        subject.error(
-            RunbookError.VERIFY_MISSING,
-            subject.sources().place(node.step(), "action"),
-            Text.of("verify.missing", node.step().name()),
-            CheckedCommands.runsCommand(action)
-                ? Text.of("script-step.verify.hint", CheckedCommands.example(action))
-                : Text.of("verify.missing.hint"));
+          && !isWaived(subject, node)) {
+        report(subject, action, waiting.stream().filter(it -> StepOrder.follows(it, node)).toList());
       }
     }
+  }
+
+  private static void report(Subject subject, Step.Action change, List<PlacedStep> later) {
+    if (later.isEmpty()) {
+      subject.error(
+          RunbookError.VERIFY_MISSING,
+          subject.sources().place(change, "action"),
+          Text.of("verify.missing", change.name()),
+          CheckedCommands.runsCommand(change)
+              ? Text.of("script-step.verify.hint", CheckedCommands.example(change))
+              : Text.of("verify.missing.hint"));
+    } else if (later.stream().allMatch(VerifyAfterDisruption::waitsForNothing)) {
+      subject.warning(
+          RunbookError.VERIFY_MISSING,
+          subject.sources().place(later.getFirst().step(), "until"),
+          Text.of("verify.always-true", change.name()),
+          Text.of("verify.missing.hint"));
+    }
+  }
+
+  private static boolean isWaived(Subject subject, PlacedStep change) {
+    return change.outwards().stream()
+        .anyMatch(placed -> subject.sources().node(placed.step(), "verify", "none").isPresent());
+  }
+
+  private static boolean waitsForNothing(PlacedStep placed) {
+    return placed.step() instanceof Step.Action read
+        && !read.action().equals(ReadScript.NAME)
+        && read.until().filter(it -> it.condition().text().strip().equals("true")).isPresent();
   }
 
   private static boolean verifies(Subject subject, PlacedStep placed) {

@@ -30,6 +30,8 @@ public final class CoverParser {
   }
 
   Cover cover(MappingReader reader) {
+    // Only the check reads the waiver, so it is no part of the definition or its digest.
+    reader.mapping("verify").ifPresent(this::checkWaiver);
     return new Cover(
         new GateParser(file).gate(reader),
         guards(reader, "guards"),
@@ -48,6 +50,17 @@ public final class CoverParser {
         Optional.empty(),
         lastly(top),
         everywhere(top));
+  }
+
+  private void checkWaiver(MappingReader waiver) {
+    waiver
+        .requireScalar("none")
+        .filter(why -> why.text().isBlank() || why.value() instanceof Boolean)
+        .ifPresent(
+            why ->
+                file.problems.error(
+                    RunbookError.VALUE_WRONG_KIND, why.place(), Text.of("verify.no-reason")));
+    waiver.done();
   }
 
   private List<Step> lastly(MappingReader reader) {

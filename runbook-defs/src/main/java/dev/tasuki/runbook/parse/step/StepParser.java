@@ -1,5 +1,7 @@
 package dev.tasuki.runbook.parse.step;
 
+import dev.tasuki.runbook.parse.shortform.ScriptDefaults;
+import dev.tasuki.runbook.parse.shortform.ShortForms;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.OnFailure;
@@ -70,6 +72,11 @@ public final class StepParser {
       notInGuards(reader, kind, kinds.getFirst());
     }
     misplaced(reader, kind);
+    if (kind != StepKind.RUN && StepKey.GATE.kinds().contains(kind)) {
+      // These have been expanded, but a misspelled one should get its hint.
+      ScriptDefaults.KEYS.forEach(reader::skip);
+      reader.skip(ShortForms.SUCCEEDS_WITHIN);
+    }
     ForeignKeys.report(reader, file);
     reader.done();
     return step.isPresent() ? step : broken(id);

@@ -65,6 +65,10 @@ public record LeftOpenWarnings(Run run) {
         occasion
             .flatMap(Occasion::restrictedTo)
             .orElse(target.owner().isEmpty() ? run.runbook.definition().owner() : target.owner());
+    if (group.isEmpty()) {
+      // Neither the target nor the runbook has an owner. The result and the notice still warn.
+      return;
+    }
     Text summary =
         Text.of(
             "left-open.page",

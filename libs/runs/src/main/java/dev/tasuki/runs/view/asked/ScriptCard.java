@@ -50,6 +50,9 @@ public record ScriptCard(String title, List<Listing> listings) {
           .removeIf(
               name ->
                   CODE.contains(name) || VARIABLES.contains(name) || name.equals(RunScript.FILES));
+      if (other.get("exitCodes") instanceof List<?> codes && Set.copyOf(codes).size() == 256) {
+        other.put("exitCodes", "0-255");
+      }
     }
     return other;
   }

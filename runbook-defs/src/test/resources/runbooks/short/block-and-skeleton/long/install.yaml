@@ -1,0 +1,8 @@
+block: install
+steps:
+  - id: copy
+    action: script.run
+    with: { runner: web, script: install }
+    undo:
+      - action: script.run
+        with: { runner: web, script: uninstall }

@@ -1,0 +1,4 @@
+block: install
+runner: web
+steps:
+  - { id: copy, script.run: install, undo: uninstall }
