@@ -9,3 +9,4 @@ steps:
       - id: cordon
         action: kubernetes.cordon
         with: { node: n1 }
+  - wait: 1m

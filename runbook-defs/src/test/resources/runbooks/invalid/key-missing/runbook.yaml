@@ -2,6 +2,8 @@ runbook: sample
 category: node
 owner: "@sre"
 target: cluster
+parameters:
+  node: { description: A node }
 steps:
   - id: fleet
     action: kubernetes.list

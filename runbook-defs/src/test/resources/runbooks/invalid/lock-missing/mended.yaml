@@ -5,6 +5,7 @@ owner: "@sre"
 target: cluster
 lock: shop
 steps:
+  - { id: aside, lock: nodes, action: kubernetes.cordon, with: { node: n1 } }
   - id: restart
     gate: Restart it?
     action: kubernetes.rollout

@@ -4,6 +4,7 @@ category: node
 owner: "@sre"
 target: cluster
 steps:
+  - { id: aside, lock: nodes, action: kubernetes.cordon, with: { node: n1 } }
   - id: restart
     gate: Restart it?
     action: kubernetes.rollout

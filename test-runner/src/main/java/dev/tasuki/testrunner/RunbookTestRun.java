@@ -1,11 +1,11 @@
 package dev.tasuki.testrunner;
 
-import dev.tasuki.runbook.testing.RunbookTest;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.runbook.pinned.GroupsNamed;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.PersonAct;
+import dev.tasuki.runbook.testing.RunbookTest;
 import dev.tasuki.runbook.testing.RunbookTestCase;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.StartRecord;

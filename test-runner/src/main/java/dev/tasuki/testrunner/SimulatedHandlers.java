@@ -1,6 +1,5 @@
 package dev.tasuki.testrunner;
 
-import dev.tasuki.runbook.testing.RunbookTest;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;
@@ -30,6 +29,7 @@ import dev.tasuki.runbook.input.Inputs;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.Reply;
+import dev.tasuki.runbook.testing.RunbookTest;
 import dev.tasuki.runbook.testing.RunbookTestCase;
 import dev.tasuki.runbook.testing.StepPath;
 import dev.tasuki.runbook.testing.StepPaths;
@@ -95,7 +95,8 @@ final class SimulatedHandlers {
     now = at;
     return switch (name) {
       case ActivityNames.GATE_POLICY ->
-          ShippedPolicy.of(arguments.get(0, GateRequest.class), RunbookTest.ownerOf(runbook.definition()));
+          ShippedPolicy.of(
+              arguments.get(0, GateRequest.class), RunbookTest.ownerOf(runbook.definition()));
       case ActivityNames.SWITCHES ->
           new SwitchWaits(arguments.get(0, SwitchWait.class).run().workflowId());
       case ActivityNames.TARGET -> named(arguments.get(0, TargetRequest.class).name());
@@ -109,7 +110,8 @@ final class SimulatedHandlers {
   private Target named(String name) {
     if (target.equals(Target.none())) {
       // Without an owner, nobody could pass a gate there.
-      return new Target(name, "cluster", "", "", "production", RunbookTest.ownerOf(runbook.definition()));
+      return new Target(
+          name, "cluster", "", "", "production", RunbookTest.ownerOf(runbook.definition()));
     }
     String kind = name.equals(target.account()) ? "account" : target.kind();
     return new Target(

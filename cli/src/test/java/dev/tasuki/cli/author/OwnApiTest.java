@@ -76,6 +76,18 @@ class OwnApiTest {
     assertThat(check("C").out).contains("no problems");
   }
 
+  @Test
+  void aSystemOnLoopbackIsReportedBeforeAnyApproval() throws IOException {
+    write("url: https://", "url: http://127.0.0.1:8080/");
+    assertThat(check("C").out).contains("warning", "outbound.allow-loopback");
+
+    Files.writeString(
+        folder.resolve("tasuki.yml"),
+        "outbound: { allow-loopback: true }\n",
+        StandardOpenOption.APPEND);
+    assertThat(check("C").out).contains("no problems");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -45,7 +45,7 @@ final class RepositoryTest {
 
   @Test
   void aProblemIsAnnotatedAtItsLineOfTheCheckout() throws IOException {
-    edit("runbooks/free-disk.yaml", "action: script.run", "action: script.rn");
+    edit("runbooks/free-disk.yaml", "script.run:", "script.rn:");
     Path report = folder.resolve("reports/quality.json");
 
     CommandRun check = check("--annotate", "--report", report.toString());

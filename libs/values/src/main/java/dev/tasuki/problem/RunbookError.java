@@ -65,7 +65,7 @@ public enum RunbookError {
   LOOKS_LIKE_EXPRESSION(
       "TSK212", AUTHOR, "Text that looks like an expression stands where text is meant."),
   UNUSED("TSK213", AUTHOR, "Something is declared and never used."),
-  LOCK_MISSING("TSK214", AUTHOR, "A disruptive step has no lock around it."),
+  LOCK_MISSING("TSK214", AUTHOR, "A disruptive step is outside the locks that its runbook names."),
   EVIDENCE_MISSING("TSK215", AUTHOR, "An irreversible step can run before any evidence is stored."),
   SECRET_EXPOSED("TSK216", AUTHOR, "A secret is used where a message or a file could expose it."),
   RISK_LOWERED("TSK217", AUTHOR, "A step declares a lower risk than the catalogue does."),

@@ -58,7 +58,10 @@ final class ActionsKnown implements Rule {
     // Another target than the run's is known when it runs.
     boolean elsewhere =
         node.outwards().stream().anyMatch(placed -> placed.step().cover().target().isPresent());
-    if (subject.kind() == FileKind.RUNBOOK && !TargetNamed.isLeftOut(subject) && !elsewhere && !fits(needed, given)) {
+    if (subject.kind() == FileKind.RUNBOOK
+        && !TargetNamed.isLeftOut(subject)
+        && !elsewhere
+        && !fits(needed, given)) {
       subject.error(
           RunbookError.INPUT_INVALID,
           place,

@@ -1,6 +1,5 @@
 package dev.tasuki.runbook.copy;
 
-import dev.tasuki.runbook.parse.shortform.ShortForms;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.library.RunbookFolders;
 import dev.tasuki.runbook.library.ShippedFiles;
@@ -10,6 +9,7 @@ import dev.tasuki.runbook.parse.FileParser;
 import dev.tasuki.runbook.parse.ParsedFile;
 import dev.tasuki.runbook.parse.Skeletons;
 import dev.tasuki.runbook.parse.YamlFile;
+import dev.tasuki.runbook.parse.shortform.ShortForms;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
@@ -125,7 +125,8 @@ public final class CopyCheck {
 
   /** With limits as they are written: a new value outdates no translation. */
   private static Optional<ParsedFile> parsed(Optional<SourceText> source) {
-    return source.flatMap(text -> FileParser.parse(ShortForms.expanded(expanded(text)), new Problems()));
+    return source.flatMap(
+        text -> FileParser.parse(ShortForms.expanded(expanded(text)), new Problems()));
   }
 
   private static YamlFile expanded(SourceText text) {

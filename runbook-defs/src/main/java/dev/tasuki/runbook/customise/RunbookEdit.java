@@ -150,7 +150,11 @@ final class RunbookEdit {
 
   private void owner(Scalar owner, SettingScope scope) {
     root = YamlEdits.with(root, "owner", owner, owner);
-    set("owner", owner.text(), Optional.of(runbook.definition().owner()).filter(it -> !it.isEmpty()), scope);
+    set(
+        "owner",
+        owner.text(),
+        Optional.of(runbook.definition().owner()).filter(it -> !it.isEmpty()),
+        scope);
   }
 
   private void triggers(List<Layer> layers) {

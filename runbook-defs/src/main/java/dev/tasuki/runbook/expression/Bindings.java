@@ -17,7 +17,8 @@ import java.util.TreeMap;
  * @param trimsText whether conversions such as {@code int} ignore white space around a text;
  *     likewise false only under older rules
  */
-public record Bindings(SortedMap<String, Object> variables, boolean opensOptionals, boolean trimsText) {
+public record Bindings(
+    SortedMap<String, Object> variables, boolean opensOptionals, boolean trimsText) {
   public Bindings {
     variables = Collections.unmodifiableSortedMap(new TreeMap<>(variables));
   }

@@ -124,7 +124,10 @@ final class Checkers {
             .setStandardDeclarations(standard(key));
     records.ifPresentOrElse(
         builder::setTypeProvider,
-        () -> builder.addFunctionDeclarations(OptionalOperands.declarations()).addFunctionDeclarations(TrimmedConversions.declaration()));
+        () ->
+            builder
+                .addFunctionDeclarations(OptionalOperands.declarations())
+                .addFunctionDeclarations(TrimmedConversions.declaration()));
     ADDED_TYPES.stream()
         .filter(type -> key.types().contains(type.name()))
         .forEach(builder::addVarDeclarations);

@@ -54,7 +54,11 @@ public final class Expressions {
 
   /** The names are sorted; lists are much quicker to compare than sorted sets. */
   private record Key(
-      String text, Optional<Long> part, List<String> names, boolean opensOptionals, boolean trimsText) {}
+      String text,
+      Optional<Long> part,
+      List<String> names,
+      boolean opensOptionals,
+      boolean trimsText) {}
 
   /** The value, of the kinds that {@link Bindings} names. */
   public static Object evaluate(Expression expression, Bindings bindings) {
@@ -231,7 +235,9 @@ public final class Expressions {
   private static Program program(String text, Optional<CelExpr> part, Bindings bindings) {
     List<String> names = new ArrayList<>(bindings.variables().keySet());
     names.removeAll(ROOTS);
-    Key key = new Key(text, part.map(CelExpr::id), names, bindings.opensOptionals(), bindings.trimsText());
+    Key key =
+        new Key(
+            text, part.map(CelExpr::id), names, bindings.opensOptionals(), bindings.trimsText());
     Program known = PROGRAMS.get(key);
     if (known != null) {
       return known;

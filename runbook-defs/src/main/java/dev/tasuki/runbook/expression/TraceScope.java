@@ -137,6 +137,8 @@ final class TraceScope {
     variables.remove(name);
     value.ifPresent(known -> variables.put(name, known));
     return new TraceScope(
-        shared, new Bindings(variables, bindings.opensOptionals(), bindings.trimsText()), altered.with(name, ofValue));
+        shared,
+        new Bindings(variables, bindings.opensOptionals(), bindings.trimsText()),
+        altered.with(name, ofValue));
   }
 }

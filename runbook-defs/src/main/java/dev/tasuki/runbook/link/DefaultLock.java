@@ -16,7 +16,8 @@ import java.util.List;
 
 /**
  * Gives its id as the lock to a runbook that needs one and names none. One that needs none gets
- * none, so its runs still do not wait for each other. The need shows only once blocks are copied in.
+ * none, so its runs still do not wait for each other. The need shows only once blocks are copied
+ * in.
  */
 final class DefaultLock {
 

@@ -1,6 +1,5 @@
 package dev.tasuki.runbook.parse;
 
-import dev.tasuki.runbook.parse.shortform.ScriptDefaults;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Cover;
@@ -11,6 +10,7 @@ import dev.tasuki.runbook.definition.Phase;
 import dev.tasuki.runbook.definition.PhaseName;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.parse.shortform.ShortForms;
 import dev.tasuki.runbook.parse.step.StepParser;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
@@ -86,7 +86,6 @@ final class PartParser {
     String title = top.text("title").orElse(name);
     var _ = top.word("replaces", Keywords.REPLACED);
     top.skip(LimitsParser.KEY);
-    ScriptDefaults.KEYS.forEach(top::skip);
     var _ = top.text(DefaultRegion.KEY);
     Optional<String> summary = top.text("summary");
     List<Parameter> parameters = new ParameterParser(file).parameters(top.entries("parameters"));
@@ -100,6 +99,7 @@ final class PartParser {
             ? ValueParser.expressions(file, top.entries("outputs"), Text.of("subject.output"))
             : new TreeMap<>();
     misplaced();
+    ShortForms.offerNearest(top);
     top.done();
     RunbookDefinition definition =
         new RunbookDefinition(

@@ -1,6 +1,5 @@
 package dev.tasuki.runbook.parse;
 
-import dev.tasuki.runbook.parse.shortform.ScriptDefaults;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Cover;
@@ -13,6 +12,7 @@ import dev.tasuki.runbook.definition.PhaseName;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Trigger;
+import dev.tasuki.runbook.parse.shortform.ShortForms;
 import dev.tasuki.runbook.parse.step.CoverParser;
 import dev.tasuki.runbook.parse.step.StepParser;
 import dev.tasuki.values.message.Text;
@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Reads a runbook's file into its definition. */
 final class RunbookParser {
@@ -50,6 +51,8 @@ final class RunbookParser {
         scalar ->
             NameRules.checkId(
                 scalar, Text.of("subject.id.of", Text.of("word.runbook")), file.problems));
+    // These may be left out, but a blank one is a mistake.
+    Stream.of("title", "category", "owner", "target").filter(top::isBlank).forEach(top::require);
     String name = id.map(Scalar::text).orElse("");
     String title = top.text("title").orElse(name);
     String category = top.text("category").orElse("");
@@ -57,12 +60,11 @@ final class RunbookParser {
     top.skip(LimitsParser.KEY);
     top.skip(Skeletons.EXTENDS);
     top.skip(Skeletons.FILL);
-    ScriptDefaults.KEYS.forEach(top::skip);
     var _ = top.text(DefaultRegion.KEY);
     Optional<String> summary = top.text("summary");
     Optional<Boolean> draft = top.bool("draft");
     List<String> symptoms = top.texts("symptoms").stream().map(Scalar::text).toList();
-    TargetKind target = target();
+    TargetKind target = top.word("target", Keywords.TARGETS).orElse(TargetKind.NONE);
     Duration maxDuration = top.duration("max-duration").orElse(DEFAULT_MAX_DURATION);
     List<Parameter> parameters = new ParameterParser(file).parameters(top.entries("parameters"));
     List<Trigger> triggers = triggers();
@@ -77,6 +79,7 @@ final class RunbookParser {
         ValueParser.expressions(file, top.entries("outputs"), Text.of("subject.output"));
     String owner =
         owner(temporary.isPresent() || triggers.stream().anyMatch(it -> it.schedule().isPresent()));
+    ShortForms.offerNearest(top);
     top.done();
     RunbookDefinition definition =
         new RunbookDefinition(
@@ -100,16 +103,9 @@ final class RunbookParser {
     return new ParsedRunbook(FileKind.RUNBOOK, definition, file.sources, file.broken);
   }
 
-  private TargetKind target() {
-    if (top.isBlank("target")) {
-      var _ = top.require("target");
-    }
-    return top.word("target", Keywords.TARGETS).orElse(TargetKind.NONE);
-  }
-
   private String owner(boolean needed) {
-    if (needed || top.isBlank("owner")) {
-      var _ = top.require("owner", Optional.of(Text.of("owner.needed.hint")).filter(_ -> needed));
+    if (needed && !top.isBlank("owner")) {
+      var _ = top.require("owner", Optional.of(Text.of("owner.needed.hint")));
     }
     Optional<Scalar> owner = top.scalar("owner");
     owner.ifPresent(scalar -> ValueParser.checkGroup(file, scalar, Text.of("subject.owner")));

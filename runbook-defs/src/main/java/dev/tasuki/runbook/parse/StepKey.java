@@ -133,7 +133,8 @@ public enum StepKey {
   /** Whether a step of a guard may have it. */
   public boolean inGuards() {
     return switch (this) {
-      case UNTIL, STATUS, RETRY_FROM, GATE, GUARDS, LOCK, FINALLY, UNDO, PROBE, VERIFY, RISK -> false;
+      case UNTIL, STATUS, RETRY_FROM, GATE, GUARDS, LOCK, FINALLY, UNDO, PROBE, VERIFY, RISK ->
+          false;
       case ID,
           TITLE,
           WHEN,

@@ -6,14 +6,14 @@ import static dev.tasuki.runbook.schema.SchemaParts.ref;
 import static dev.tasuki.runbook.schema.SchemaParts.required;
 import static dev.tasuki.runbook.schema.SchemaParts.schema;
 
-import dev.tasuki.runbook.parse.shortform.ScriptDefaults;
-import dev.tasuki.catalogue.script.ListHosts;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.ContractSchema.Input;
 import dev.tasuki.catalogue.script.DeclaredOutput;
+import dev.tasuki.catalogue.script.ListHosts;
 import dev.tasuki.catalogue.script.ScriptRules;
+import dev.tasuki.runbook.parse.shortform.ScriptDefaults;
 import dev.tasuki.runbook.script.LiteralInputs;
 import dev.tasuki.values.type.ValueType;
 import java.util.ArrayList;
@@ -61,7 +61,8 @@ final class InputSchema {
               "description",
               contract.summary(),
               "anyOf",
-              List.of(ref(name), schema("type", isScript ? List.of("string", "boolean") : "null"))));
+              List.of(
+                  ref(name), schema("type", isScript ? List.of("string", "boolean") : "null"))));
       Map<String, Object> then = schema("properties", schema("with", ref(name)));
       if (!inherits && inputs.stream().anyMatch(Input::required)) {
         then.put("required", List.of("with"));

@@ -81,13 +81,19 @@ public final class LanguageSchema {
     keys.put("runbook", id(FileKind.RUNBOOK.meaning(), SchemaParts.KEBAB));
     keys.put("title", text("The title that is shown; the id if left out."));
     keys.put("category", text("A word to find it by, such as node."));
-    keys.put("owner", ref("group", "The group that keeps it, in quotes: \"@platform-sre\". Needed with a schedule or temporary."));
+    keys.put(
+        "owner",
+        ref(
+            "group",
+            "The group that keeps it, in quotes: \"@platform-sre\". Needed with a schedule or temporary."));
     keys.put("replaces", REPLACES);
     keys.put("region", text("The region of each call in this file that takes one and names none."));
     keys.put("summary", text("What it is for, in a sentence or two."));
     keys.put(
         "symptoms", list("What responders observe; used by the search.", text("A short phrase.")));
-    keys.put("target", word("The kind of place a run has; none if left out.", Keywords.TARGETS.keySet()));
+    keys.put(
+        "target",
+        word("The kind of place a run has; none if left out.", Keywords.TARGETS.keySet()));
     keys.put(
         "max-duration",
         duration(
@@ -130,11 +136,7 @@ public final class LanguageSchema {
         named(
             "By the id of a step of the skeleton: keys to set on it, steps that replace it, or omit.",
             schema("anyOf", List.of(ref("partialStep"), ref("steps"), schema("const", "omit")))));
-    Map<String, Object> runbook =
-        object(
-            FileKind.RUNBOOK.meaning(),
-            List.of("runbook"),
-            keys);
+    Map<String, Object> runbook = object(FileKind.RUNBOOK.meaning(), List.of("runbook"), keys);
     runbook.put(
         "anyOf",
         Stream.concat(Stream.of(PhaseName.values()).map(PhaseName::word), Stream.of("extends"))

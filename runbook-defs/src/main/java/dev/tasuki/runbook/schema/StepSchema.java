@@ -14,10 +14,10 @@ import static dev.tasuki.runbook.schema.SchemaParts.whole;
 import static dev.tasuki.runbook.schema.SchemaParts.word;
 
 import dev.tasuki.catalogue.script.RunScript;
-import dev.tasuki.runbook.parse.shortform.ShortForms;
 import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.runbook.parse.StepKey;
 import dev.tasuki.runbook.parse.StepKind;
+import dev.tasuki.runbook.parse.shortform.ShortForms;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,9 +53,7 @@ final class StepSchema {
         schema("anyOf", List.of(required("until"), required(ShortForms.SUCCEEDS_WITHIN)));
     List.of("every", "stable", "within", "status", "give-up", "retry-from")
         .forEach(
-            key ->
-                dependencies.put(
-                    key, schema("allOf", List.of(dependencies.get(key), repeats))));
+            key -> dependencies.put(key, schema("allOf", List.of(dependencies.get(key), repeats))));
     dependencies.put(
         "until", schema("allOf", List.of(dependencies.get("until"), required("within"))));
     dependencies.put("choose", List.of("otherwise"));
@@ -65,7 +63,17 @@ final class StepSchema {
         "oneOf",
         StepKind.ALL.stream().filter(k -> k != StepKind.LOOP).map(StepSchema::is).toList());
     step.put("dependencies", dependencies);
-    step.put("if", schema("anyOf", List.of(required(RunScript.NAME), schema("required", List.of("action"), "properties", schema("action", schema("const", RunScript.NAME))))));
+    step.put(
+        "if",
+        schema(
+            "anyOf",
+            List.of(
+                required(RunScript.NAME),
+                schema(
+                    "required",
+                    List.of("action"),
+                    "properties",
+                    schema("action", schema("const", RunScript.NAME))))));
     step.put("else", schema("properties", schema("undo", schema("not", schema("type", "string")))));
     step.put("patternProperties", ACTION_KEYS);
     step.put("allOf", List.of(ref("inputsOfAction"), ref("actionAsKey")));
@@ -96,9 +104,7 @@ final class StepSchema {
       case LOOP -> required("steps", "foreach");
       case WAIT -> schema("required", List.of("wait"), "not", required("run"));
       case ACTION ->
-          schema(
-              "not",
-              schema("propertyNames", schema("not", schema("pattern", "^action$|\\."))));
+          schema("not", schema("propertyNames", schema("not", schema("pattern", "^action$|\\."))));
       case RUN, GROUP, PARALLEL, CHOOSE, ASK, SET, ASSERT, FINISH -> required(kind.word());
     };
   }
@@ -169,7 +175,11 @@ final class StepSchema {
   }
 
   private static Map<String, Object> undo(String meaning) {
-    return schema("description", meaning, "anyOf", List.of(ref("steps"), ref("undoNone"), schema("type", "string")));
+    return schema(
+        "description",
+        meaning,
+        "anyOf",
+        List.of(ref("steps"), ref("undoNone"), schema("type", "string")));
   }
 
   static Map<String, Object> expressions(String meaning) {

@@ -1,12 +1,12 @@
 package dev.tasuki.runbook.script;
 
-import dev.tasuki.runbook.parse.shortform.ShortForms;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.Skeletons;
 import dev.tasuki.runbook.parse.YamlFile;
+import dev.tasuki.runbook.parse.shortform.ShortForms;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -134,7 +134,7 @@ public final class LiteralInputs {
   private static Mapping inStep(Mapping step, BiFunction<Mapping, Entry, Entry> change) {
     boolean isScript =
         (step.entry("action").map(Entry::value).orElse(null) instanceof Scalar action
-            && ScriptRules.applyTo(action.text()))
+                && ScriptRules.applyTo(action.text()))
             || step.entries().stream().map(Entry::name).anyMatch(ScriptRules::applyTo);
     List<Entry> entries = new ArrayList<>();
     for (Entry entry : step.entries()) {
@@ -145,7 +145,7 @@ public final class LiteralInputs {
             new Mapping(
                 with.place(),
                 with.entries().stream().map(input -> change.apply(with, input)).toList());
-      } else if (!DATA.contains(entry.name()) && !entry.name().contains(".")) {
+      } else if (!DATA.contains(entry.name()) && !ShortForms.isAction(entry.name())) {
         value = below(value, change);
       }
       entries.add(new Entry(entry.key(), value));

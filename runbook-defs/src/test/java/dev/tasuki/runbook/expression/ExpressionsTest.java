@@ -45,6 +45,34 @@ final class ExpressionsTest {
                           Optional.empty())),
               "now", Instant.parse("2026-11-22T09:00:00Z")));
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "int('71\\n') == 71",
+        "int(' 71\\r\\n') == 71",
+        "uint('7\\n') == 7u",
+        "double('0.5\\n') == 0.5",
+        "bool('true\\n')",
+        "duration('60s\\n') == duration('1m')",
+        "timestamp('2026-01-01T00:00:00Z\\n') == timestamp('2026-01-01T00:00:00Z')",
+        "quantity('1Ki\\n') == 1024.0",
+        "['1\\n', 1.5].all(one, int(one) == 1)"
+      })
+  void aConversionIgnoresWhiteSpaceAroundAText(String condition) {
+    assertThat(Expressions.test(new Expression(condition), BINDINGS)).isTrue();
+  }
+
+  @Test
+  void aRunUnderOlderRulesStillFailsAtAFinalNewline() {
+    Expression count = new Expression("int('71\\n')");
+    Bindings older = new Bindings(BINDINGS.variables(), true, false);
+
+    assertThat(Expressions.evaluate(count, BINDINGS)).isEqualTo(71L);
+    assertThatThrownBy(() -> Expressions.evaluate(count, older)).hasMessageContaining("71");
+    assertThatThrownBy(() -> Expressions.evaluate(new Expression("int('7\\n1')"), BINDINGS))
+        .isInstanceOf(RunbookException.class);
+  }
+
   @Test
   void aStepIsFoundHoweverItIsNamedBesideAnother() {
     Bindings two = Bindings.of(Map.of("steps", new TreeMap<>(Map.of("a", 1L, "b", 2L))));

@@ -9,6 +9,7 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.parse.shortform.ScriptDefaults;
 import dev.tasuki.runbook.schema.LanguageSchema;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.Problems;
@@ -136,6 +137,10 @@ final class LanguageSchemaTest {
         Json.mapper().readTree(TEXT).at("/definitions/" + definition + "/properties");
     Set<String> written = new TreeSet<>();
     properties.fieldNames().forEachRemaining(written::add);
+    if (List.of("runbook", "block", "guard").contains(definition)) {
+      // These are expanded before the parser reads the file.
+      known.addAll(ScriptDefaults.KEYS);
+    }
     assertThat(written).isEqualTo(known);
   }
 

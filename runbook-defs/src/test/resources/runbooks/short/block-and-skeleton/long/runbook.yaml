@@ -8,5 +8,6 @@ steps:
     with: { runner: local, env: { A: a }, script: "echo \"${A}\"\n" }
   - { id: change, gate: Go on?, run: install }
   - id: after
+    evidence: Caller
     action: aws.call
     with: { service: sts, operation: GetCallerIdentity, region: eu-west-1 }

@@ -6,4 +6,4 @@ env: { A: a }
 extends: checked
 fill:
   change: { run: install }
-  after: { aws.call: { service: sts, operation: GetCallerIdentity } }
+  after: { aws.call: { service: sts, operation: GetCallerIdentity }, evidence: Caller }

@@ -1,9 +1,8 @@
 package dev.tasuki.runbook.check.input;
 
-import dev.tasuki.configuration.systems.NamedSystem;
-import dev.tasuki.configuration.outbound.Hosts;
-import java.net.URI;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.outbound.Hosts;
+import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.targets.PodWork;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
@@ -15,6 +14,7 @@ import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -17,7 +17,8 @@ import java.util.Set;
 
 /**
  * Checks that a step of risk {@code disruptive} or higher is followed by a read that waits for
- * recovery, or that the exit code or output of a command is checked, unless the author says why not.
+ * recovery, or that the exit code or output of a command is checked, unless the author says why
+ * not.
  */
 public final class VerifyAfterDisruption implements Rule {
   /** These end only when AWS shows their effect. */
@@ -50,7 +51,8 @@ public final class VerifyAfterDisruption implements Rule {
           && subject.facts(action).filter(facts -> facts.repeat() == Repeat.ATTACH).isEmpty()
           && !waiting.contains(node)
           && !isWaived(subject, node)) {
-        report(subject, action, waiting.stream().filter(it -> StepOrder.follows(it, node)).toList());
+        report(
+            subject, action, waiting.stream().filter(it -> StepOrder.follows(it, node)).toList());
       }
     }
   }

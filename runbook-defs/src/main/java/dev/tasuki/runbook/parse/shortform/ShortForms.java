@@ -5,7 +5,9 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.parse.DefaultRegion;
 import dev.tasuki.runbook.parse.YamlFile;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problems;
+import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;
 import dev.tasuki.values.yaml.YamlNode.Entry;
 import dev.tasuki.values.yaml.YamlNode.Listing;
@@ -26,6 +28,7 @@ public final class ShortForms {
 
   public static final String SUCCEEDS_WITHIN = "succeeds-within";
 
+  private static final Pattern ACTION = Pattern.compile("[\\w-]+(\\.[\\w-]+)+");
   private static final Pattern HYPHEN = Pattern.compile("-(.)");
 
   private final Problems problems = new Problems();
@@ -60,6 +63,22 @@ public final class ShortForms {
     nameOnlyStep(root).ifPresent(top::put);
     Mapping expanded = forms.inherit(top, new Inherited(ScriptDefaults.NONE, ScriptDefaults.NONE));
     return new YamlFile(file.source(), Optional.of(expanded), forms.problems.sorted());
+  }
+
+  /** Of the keys of a step, only the name of an action has a dot. */
+  public static boolean isAction(String key) {
+    return key.contains(".") && ACTION.matcher(key).matches();
+  }
+
+  /** The parser never meets these keys, but should propose one for a misspelling of it. */
+  public static void offerNearest(MappingReader reader) {
+    List<String> keys =
+        Stream.concat(ScriptDefaults.KEYS.stream(), Stream.of(SUCCEEDS_WITHIN)).toList();
+    for (Entry unknown : reader.unread()) {
+      if (!keys.contains(unknown.name())) {
+        NearestName.of(unknown.name(), keys).ifPresent(reader::skip);
+      }
+    }
   }
 
   /** A gate needs an id. If its step is the whole runbook, that is the runbook's. */

@@ -85,7 +85,8 @@ final class ShortStep {
 
   /** Rewrites {@code ACTION: INPUTS}, where the inputs of a script may be just its text. */
   void expandAction() {
-    for (Entry call : written.entries().stream().filter(it -> it.name().contains(".")).toList()) {
+    for (Entry call :
+        written.entries().stream().filter(it -> ShortForms.isAction(it.name())).toList()) {
       entries.remove(call);
       List<Entry> kinds = StepKind.found(entries);
       if (!kinds.isEmpty()) {

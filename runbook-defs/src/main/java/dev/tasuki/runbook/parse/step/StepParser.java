@@ -1,7 +1,5 @@
 package dev.tasuki.runbook.parse.step;
 
-import dev.tasuki.runbook.parse.shortform.ScriptDefaults;
-import dev.tasuki.runbook.parse.shortform.ShortForms;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.OnFailure;
@@ -13,6 +11,7 @@ import dev.tasuki.runbook.parse.ForeignKeys;
 import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.runbook.parse.StepKey;
 import dev.tasuki.runbook.parse.StepKind;
+import dev.tasuki.runbook.parse.shortform.ShortForms;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
@@ -72,11 +71,7 @@ public final class StepParser {
       notInGuards(reader, kind, kinds.getFirst());
     }
     misplaced(reader, kind);
-    if (kind != StepKind.RUN && StepKey.GATE.kinds().contains(kind)) {
-      // These have been expanded, but a misspelled one should get its hint.
-      ScriptDefaults.KEYS.forEach(reader::skip);
-      reader.skip(ShortForms.SUCCEEDS_WITHIN);
-    }
+    ShortForms.offerNearest(reader);
     ForeignKeys.report(reader, file);
     reader.done();
     return step.isPresent() ? step : broken(id);

@@ -70,12 +70,15 @@ final class ShortFormsTest {
     }
   }
 
-  /** The digest was recorded before there were short forms. Approvals and grants are bound to it. */
+  /**
+   * The digest was recorded before there were short forms. Approvals and grants are bound to it.
+   */
   @Test
   void aLongRunbookKeepsItsDigestAndItsUndoInheritsNothing() throws IOException {
     PinnedRunbook runbook = pinned(sources(FIXTURES.resolve("released")));
 
-    assertThat(runbook.digest()).isEqualTo("sha256:0565262548b3dcdad730eefdba27429e07d36bf780d9df0a16a35d846d7b0f25");
+    assertThat(runbook.digest())
+        .isEqualTo("sha256:0565262548b3dcdad730eefdba27429e07d36bf780d9df0a16a35d846d7b0f25");
   }
 
   @Test
@@ -128,6 +131,7 @@ final class ShortFormsTest {
           summary: s                  | wait: 1m, host: a                            | 5:17 | no script here takes it
           summary: s                  | script.read: a, verify: { none: " " }        | 5:39 | gives no reason
           summary: s                  | kubernetes.list: { kind: Node }              | 1:10 | has no "target"
+          summary: s                  | runner: local, script.read: kubectl get pods | 1:10 | calls kubectl
           temporary: A pause          | script.read: a                               | 1:1  | has no "owner"
           """)
   void aMistakeIsReportedOnceWhereItIsWritten(String top, String step, String at, String words) {
@@ -147,7 +151,7 @@ final class ShortFormsTest {
         "lock: a\nguards: [up]\nsteps: [{ gate: Go?, runner: r, script.run: a, undo: b }]"
       })
   void aMissingTargetIsOneErrorWhereverItIsNeeded(String body) {
-    String read = "steps:\n  - { id: all, kubernetes.list: { kind: Node } }\n";
+    String read = "steps:\n  - { id: all, evidence: Nodes, kubernetes.list: { kind: Node } }\n";
     String guard = "guard: up\n" + read + "  - { assert: size(steps.all.items) > 0, message: No. }";
 
     assertThat(problems("runbook: a\n" + body, "block: nodes\n" + read, guard))

@@ -104,7 +104,10 @@ public final class StepBindings {
         .origin
         .filter(_ -> reader.role == Node.Role.UNDO)
         .ifPresent(origin -> variables.put("input", run.step(origin).inputs.values()));
-    return new Bindings(variables, run.memory.follows(RuleChange.OPTIONALS_COUNT_AS_VALUES), run.memory.follows(RuleChange.CONVERSIONS_TRIM_TEXT));
+    return new Bindings(
+        variables,
+        run.memory.follows(RuleChange.OPTIONALS_COUNT_AS_VALUES),
+        run.memory.follows(RuleChange.CONVERSIONS_TRIM_TEXT));
   }
 
   private record Item(String name, Object value) {}

@@ -1,9 +1,7 @@
 # yaml-language-server: $schema=../runbook.schema.json
 runbook: free-disk
 title: Free disk space on a host
-category: storage
 owner: "@sre"
-target: none
 lock: hosts/${params.host}
 
 parameters:
@@ -14,8 +12,7 @@ steps:
   - id: prune
     title: Delete old logs
     gate: Delete the logs on ${params.host} that are older than ${params.days} days?
-    action: script.run
-    with:
+    script.run:
       runner: app-hosts
       host: ${params.host}
       env: { DIR: /var/log/app, DAYS: "${params.days}" }
