@@ -52,7 +52,7 @@ final class RepositoryTest {
 
     assertThat(check.out)
         .containsPattern(
-            "(?m)^::error file=runbooks/free-disk.yaml,line=17,col=13,title=TSK\\d+::.*script.rn.*%0A.*script.run");
+            "(?m)^::error file=runbooks/free-disk.yaml,line=15,col=5,title=TSK\\d+::.*script.rn.*%0A.*script.run");
     assertThat(Json.mapper().readTree(report.toFile()).at("/1/location"))
         .hasToString("{\"lines\":{\"begin\":17},\"path\":\"runbooks/free-disk.yaml\"}");
   }
