@@ -54,7 +54,7 @@ final class RepositoryTest {
         .containsPattern(
             "(?m)^::error file=runbooks/free-disk.yaml,line=15,col=5,title=TSK\\d+::.*script.rn.*%0A.*script.run");
     assertThat(Json.mapper().readTree(report.toFile()).at("/1/location"))
-        .hasToString("{\"lines\":{\"begin\":17},\"path\":\"runbooks/free-disk.yaml\"}");
+        .hasToString("{\"lines\":{\"begin\":15},\"path\":\"runbooks/free-disk.yaml\"}");
   }
 
   @ParameterizedTest

@@ -52,7 +52,7 @@ public final class NamesConfigured implements Rule {
     }
     if (!configuration.systems().allowLoopback()) {
       call.literal("system")
-          .map(configuration.systems().byName()::get)
+          .map(name -> configuration.systems().byName().get(name))
           .ifPresent(system -> checkAddress(system, call));
     }
   }

@@ -136,9 +136,10 @@ final class ShortFormsTest {
           """)
   void aMistakeIsReportedOnceWhereItIsWritten(String top, String step, String at, String words) {
     String text =
-        "runbook: a\nrunner: r\n%s\nsteps:\n  - { %s }\n  - script.read: b\n  - script.read: c\n";
+        "runbook: a\nrunner: r\n%s\nsteps:\n  - { %s }\n  - script.read: b\n  - script.read: c\n"
+            .formatted(top, step);
 
-    assertThat(problems(text.formatted(top, step)))
+    assertThat(problems(text))
         .singleElement()
         .satisfies(problem -> assertThat(problem).startsWith(at + " ").contains(words));
   }
