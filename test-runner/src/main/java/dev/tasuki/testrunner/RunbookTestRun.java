@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.runbook.pinned.GroupsNamed;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.PersonAct;
+import dev.tasuki.runbook.testing.RunbookTest;
 import dev.tasuki.runbook.testing.RunbookTestCase;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.StartRecord;
@@ -96,6 +97,7 @@ final class RunbookTestRun implements Surroundings {
 
   private List<String> groups() {
     SortedSet<String> groups = new TreeSet<>(GroupsNamed.in(runbook));
+    groups.add(RunbookTest.ownerOf(runbook.definition()));
     groups.add(test.target().owner());
     groups.remove("");
     return List.copyOf(groups);

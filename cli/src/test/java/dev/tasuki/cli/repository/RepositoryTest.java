@@ -45,16 +45,16 @@ final class RepositoryTest {
 
   @Test
   void aProblemIsAnnotatedAtItsLineOfTheCheckout() throws IOException {
-    edit("runbooks/free-disk.yaml", "action: script.run", "action: script.rn");
+    edit("runbooks/free-disk.yaml", "script.run:", "script.rn:");
     Path report = folder.resolve("reports/quality.json");
 
     CommandRun check = check("--annotate", "--report", report.toString());
 
     assertThat(check.out)
         .containsPattern(
-            "(?m)^::error file=runbooks/free-disk.yaml,line=17,col=13,title=TSK\\d+::.*script.rn.*%0A.*script.run");
+            "(?m)^::error file=runbooks/free-disk.yaml,line=15,col=5,title=TSK\\d+::.*script.rn.*%0A.*script.run");
     assertThat(Json.mapper().readTree(report.toFile()).at("/1/location"))
-        .hasToString("{\"lines\":{\"begin\":17},\"path\":\"runbooks/free-disk.yaml\"}");
+        .hasToString("{\"lines\":{\"begin\":15},\"path\":\"runbooks/free-disk.yaml\"}");
   }
 
   @ParameterizedTest

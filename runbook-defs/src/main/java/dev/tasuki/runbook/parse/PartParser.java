@@ -10,6 +10,7 @@ import dev.tasuki.runbook.definition.Phase;
 import dev.tasuki.runbook.definition.PhaseName;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.parse.shortform.ShortForms;
 import dev.tasuki.runbook.parse.step.StepParser;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
@@ -98,6 +99,7 @@ final class PartParser {
             ? ValueParser.expressions(file, top.entries("outputs"), Text.of("subject.output"))
             : new TreeMap<>();
     misplaced();
+    ShortForms.offerNearest(top);
     top.done();
     RunbookDefinition definition =
         new RunbookDefinition(

@@ -12,6 +12,7 @@ import dev.tasuki.runbook.definition.PhaseName;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Trigger;
+import dev.tasuki.runbook.parse.shortform.ShortForms;
 import dev.tasuki.runbook.parse.step.CoverParser;
 import dev.tasuki.runbook.parse.step.StepParser;
 import dev.tasuki.values.message.Text;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Reads a runbook's file into its definition. */
 final class RunbookParser {
@@ -49,9 +51,11 @@ final class RunbookParser {
         scalar ->
             NameRules.checkId(
                 scalar, Text.of("subject.id.of", Text.of("word.runbook")), file.problems));
-    String title = top.requireText("title").orElse("");
-    String category = top.requireText("category").orElse("");
-    String owner = owner();
+    // These may be left out, but a blank one is a mistake.
+    Stream.of("title", "category", "owner", "target").filter(top::isBlank).forEach(top::require);
+    String name = id.map(Scalar::text).orElse("");
+    String title = top.text("title").orElse(name);
+    String category = top.text("category").orElse("");
     var _ = top.word("replaces", Keywords.REPLACED);
     top.skip(LimitsParser.KEY);
     top.skip(Skeletons.EXTENDS);
@@ -60,10 +64,7 @@ final class RunbookParser {
     Optional<String> summary = top.text("summary");
     Optional<Boolean> draft = top.bool("draft");
     List<String> symptoms = top.texts("symptoms").stream().map(Scalar::text).toList();
-    TargetKind target =
-        top.require("target")
-            .flatMap(value -> top.word("target", Keywords.TARGETS))
-            .orElse(TargetKind.NONE);
+    TargetKind target = top.word("target", Keywords.TARGETS).orElse(TargetKind.NONE);
     Duration maxDuration = top.duration("max-duration").orElse(DEFAULT_MAX_DURATION);
     List<Parameter> parameters = new ParameterParser(file).parameters(top.entries("parameters"));
     List<Trigger> triggers = triggers();
@@ -76,10 +77,13 @@ final class RunbookParser {
     Optional<Template> temporary = top.text("temporary").map(Template::new);
     SortedMap<String, Expression> outputs =
         ValueParser.expressions(file, top.entries("outputs"), Text.of("subject.output"));
+    String owner =
+        owner(temporary.isPresent() || triggers.stream().anyMatch(it -> it.schedule().isPresent()));
+    ShortForms.offerNearest(top);
     top.done();
     RunbookDefinition definition =
         new RunbookDefinition(
-            id.map(Scalar::text).orElse(""),
+            name,
             title,
             category,
             owner,
@@ -99,8 +103,11 @@ final class RunbookParser {
     return new ParsedRunbook(FileKind.RUNBOOK, definition, file.sources, file.broken);
   }
 
-  private String owner() {
-    Optional<Scalar> owner = top.requireScalar("owner");
+  private String owner(boolean needed) {
+    if (needed && !top.isBlank("owner")) {
+      var _ = top.require("owner", Optional.of(Text.of("owner.needed.hint")));
+    }
+    Optional<Scalar> owner = top.scalar("owner");
     owner.ifPresent(scalar -> ValueParser.checkGroup(file, scalar, Text.of("subject.owner")));
     return owner.map(Scalar::text).orElse("");
   }

@@ -1,6 +1,8 @@
 package dev.tasuki.runbook.check.input;
 
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.outbound.Hosts;
+import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.targets.PodWork;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
@@ -12,6 +14,7 @@ import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,6 +50,28 @@ public final class NamesConfigured implements Rule {
     for (ConfiguredList list : ConfiguredList.usedBy(call.action())) {
       call.literal(list.input()).ifPresent(name -> check(list, name, call));
     }
+    if (!configuration.systems().allowLoopback()) {
+      call.literal("system")
+          .map(name -> configuration.systems().byName().get(name))
+          .ifPresent(system -> checkAddress(system, call));
+    }
+  }
+
+  /** This stays a warning, since a worker may allow what this file does not. */
+  private static void checkAddress(NamedSystem system, Call call) {
+    system
+        .setting("url")
+        .map(url -> URI.create(url).getHost())
+        .or(() -> system.setting("host"))
+        .filter(Hosts::isLoopback)
+        .ifPresent(
+            host ->
+                call.subject()
+                    .warning(
+                        RunbookError.ADDRESS_REFUSED,
+                        call.place("system"),
+                        Text.of("name.on-loopback", system.name(), host),
+                        Text.of("name.on-loopback.hint")));
   }
 
   private void check(ConfiguredList list, String name, Call call) {

@@ -11,6 +11,7 @@ import dev.tasuki.runbook.parse.ForeignKeys;
 import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.runbook.parse.StepKey;
 import dev.tasuki.runbook.parse.StepKind;
+import dev.tasuki.runbook.parse.shortform.ShortForms;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
@@ -70,6 +71,7 @@ public final class StepParser {
       notInGuards(reader, kind, kinds.getFirst());
     }
     misplaced(reader, kind);
+    ShortForms.offerNearest(reader);
     ForeignKeys.report(reader, file);
     reader.done();
     return step.isPresent() ? step : broken(id);
