@@ -10,7 +10,8 @@ import dev.tasuki.cli.importer.Importer;
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.NotUnderstoodException;
 import dev.tasuki.cli.importer.draft.WrittenDraft;
-import dev.tasuki.cli.importer.rundeck.RundeckJobs;
+import dev.tasuki.cli.importer.markdown.Part;
+import dev.tasuki.cli.importer.markdown.SectionRoles;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.runbook.library.ShippedFiles;
 import dev.tasuki.runs.terminal.TerminalText;
@@ -24,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -77,10 +79,34 @@ public final class ImportCommand extends TerminalCommand {
 
   @Option(
       names = "--single",
-      description = "Writes one draft, even if the document has several procedures.")
+      description = "Writes one draft, and asks nothing about the sections.")
   boolean single;
 
-  private boolean holdsJobs;
+  @Option(
+      names = "--sequence",
+      paramLabel = "SECTION",
+      description = "A section, by its heading or line, that is part of every run. Repeatable.")
+  List<String> sequence = new ArrayList<>();
+
+  @Option(
+      names = "--choice",
+      paramLabel = "SECTION",
+      description = "A section that is an alternative to those beside it. Name each of them.")
+  List<String> choice = new ArrayList<>();
+
+  @Option(
+      names = "--separate",
+      paramLabel = "SECTION",
+      description = "A section that becomes a runbook of its own. Repeatable.")
+  List<String> separate = new ArrayList<>();
+
+  @Option(
+      names = "--omit",
+      paramLabel = "SECTION",
+      description = "A section to leave out. Repeatable.")
+  List<String> omit = new ArrayList<>();
+
+  private boolean holdsSections;
 
   @Override
   public ExitCode execute() throws IOException {
@@ -95,7 +121,13 @@ public final class ImportCommand extends TerminalCommand {
     if (!runner.matches(Patterns.LISTED) || runner.length() > LONGEST_RUNNER) {
       throw wrongUsage("cli.import.runner", runner);
     }
+    if (single && !separate.isEmpty()) {
+      throw wrongUsage("cli.import.single");
+    }
     List<Importer.Imported> drafts = read(name, id);
+    if (namesSections() && !holdsSections) {
+      throw wrongUsage("cli.import.sections", file);
+    }
     for (Importer.Imported imported : drafts) {
       if (Files.exists(fileOf(imported))) {
         throw new CliException(ExitCode.NO, text("cli.import.exists", fileOf(imported)));
@@ -105,9 +137,7 @@ public final class ImportCommand extends TerminalCommand {
     for (Importer.Imported imported : drafts) {
       checked &= write(imported);
     }
-    if (!holdsJobs && !drafts.getLast().id().equals(id)) {
-      terminal().print(text("cli.import.several", file) + "\n");
-    }
+
     return checked ? ExitCode.DONE : ExitCode.NO;
   }
 
@@ -122,6 +152,7 @@ public final class ImportCommand extends TerminalCommand {
     WrittenDraft draft = imported.draft();
     Files.createDirectories(folder.toAbsolutePath());
     Files.writeString(written, draft.text(), StandardOpenOption.CREATE_NEW);
+    draft.leftOut().forEach(what -> terminal().print(TerminalText.line(what) + "\n"));
     draft
         .decisions()
         .forEach(
@@ -153,6 +184,7 @@ public final class ImportCommand extends TerminalCommand {
     String group = group();
     Optional<Charset> charset = encoding.map(this::charset);
     try (InputStream in = Files.newInputStream(file)) {
+      Importer.refuseByName(name);
       byte[] bytes = in.readNBytes(SourceText.MAXIMUM_BYTES + 1);
       if (bytes.length > SourceText.MAXIMUM_BYTES) {
         throw new NotUnderstoodException("draft.file.large");
@@ -161,12 +193,30 @@ public final class ImportCommand extends TerminalCommand {
       if (charset.isEmpty() && !document.charset().equals(StandardCharsets.UTF_8)) {
         terminal().print(text("cli.import.encoding", file, document.charset().name()) + "\n");
       }
-      holdsJobs = RundeckJobs.recognizes(name, document.text());
-      return new Importer(document, name, group, runner, terminal().language()).drafts(id, single);
+
+      return new Importer(document, name, group, runner, terminal().language())
+          .drafts(id, this::roles);
     } catch (NotUnderstoodException why) {
       throw new CliException(
           ExitCode.NO, text("cli.import.refused", file, why.in(terminal().language())), why);
     }
+  }
+
+  private boolean namesSections() {
+    return !(sequence.isEmpty() && choice.isEmpty() && separate.isEmpty() && omit.isEmpty());
+  }
+
+  private SectionRoles roles(Part.Section root) {
+    holdsSections = true;
+    SectionRoles roles = new SectionRoles();
+    sequence.forEach(name -> roles.set(root, name, SectionRoles.Role.SEQUENCE));
+    choice.forEach(name -> roles.set(root, name, SectionRoles.Role.CHOICE));
+    separate.forEach(name -> roles.set(root, name, SectionRoles.Role.SEPARATE));
+    omit.forEach(name -> roles.set(root, name, SectionRoles.Role.OMIT));
+    if (terminal().interactive() && !single && !namesSections()) {
+      new ImportQuestions(terminal(), roles).askAbout(root);
+    }
+    return roles;
   }
 
   private Charset charset(String name) {

@@ -6,6 +6,10 @@ import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftBody;
 import dev.tasuki.cli.importer.draft.NotUnderstoodException;
 import dev.tasuki.cli.importer.draft.WrittenDraft;
+import dev.tasuki.cli.importer.markdown.Outline;
+import dev.tasuki.cli.importer.markdown.Part;
+import dev.tasuki.cli.importer.markdown.SectionRoles;
+import dev.tasuki.cli.importer.markdown.SectionSteps;
 import dev.tasuki.cli.importer.rundeck.RundeckJobs;
 import dev.tasuki.cli.importer.ssm.SsmDocument;
 import dev.tasuki.runbook.check.FilesChecker;
@@ -20,7 +24,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.commonmark.node.Node;
 
 /**
  * Drafts a runbook, has the checker read it, and drafts it again with a task in place of each
@@ -57,27 +60,42 @@ public final class Importer {
     this.language = document.isJapanese() ? Locale.JAPANESE : language;
   }
 
+  /** Refuses a file by its name, before anything tries to read it as text. */
+  public static void refuseByName(String name) {
+    UnsupportedFormats.refuse(name, "");
+  }
+
+  static boolean isNamedMarkdown(String name) {
+    return name.matches("(?i).*\\.(md|markdown|mdx)");
+  }
+
   /**
-   * One draft for each procedure, and one for the steps outside them.
+   * The drafts.
    *
-   * @param single whether to take the whole document for one procedure
-   * @throws NotUnderstoodException if the file is neither of the two forms, or has no steps
+   * @param author says what the sections of a Markdown document are
+   * @throws NotUnderstoodException if the file has an unsupported format, or no steps
    */
-  public List<Imported> drafts(String id, boolean single) {
+  public List<Imported> drafts(String id, Function<Part.Section, SectionRoles> author) {
     if (RundeckJobs.recognizes(name, text)) {
       return jobs(id);
     }
+    boolean automation = !isNamedMarkdown(name) && text.contains("mainSteps");
+    if (!automation) {
+      UnsupportedFormats.refuse(name, text);
+    }
     List<Imported> drafts = new ArrayList<>();
-    boolean markdown = name.matches("(?i).*\\.(md|markdown|mdx)");
-    if (name.matches("(?i).*\\.(ya?ml|json)") || (!markdown && text.contains("mainSteps"))) {
+    if (automation || name.matches("(?i).*\\.(ya?ml|json)")) {
       draft(id, SsmDocument.of(name, text)::read).ifPresent(drafts::add);
     } else {
-      MarkdownTree tree = new MarkdownTree(text);
-      Procedures procedures = new Procedures(tree);
-      List<Node> outside = single ? MarkdownTree.children(tree.root) : procedures.rest;
-      draft(id, draft -> MarkdownSteps.read(draft, tree, text, outside)).ifPresent(drafts::add);
-      if (!single) {
-        addProcedures(id, tree, procedures, drafts);
+      Part.Section root = new Outline(text).root;
+      SectionRoles roles = author.apply(root);
+      Set<String> taken = new HashSet<>(Set.of(id));
+      for (Part.Section section : root.all().toList()) {
+        if (section.line() == 0 || roles.of(section) == SectionRoles.Role.SEPARATE) {
+          String own = section.line() == 0 ? id : DraftIds.ofProcedure(id, section.title(), taken);
+          draft(own, draft -> new SectionSteps(draft, text, root, roles, section).read())
+              .ifPresent(drafts::add);
+        }
       }
     }
     if (drafts.isEmpty()) {
@@ -99,31 +117,6 @@ public final class Importer {
             })
         .draftAll();
     return drafts;
-  }
-
-  /**
-   * If the text outside the procedures has no steps, it is added to each procedure, because it may
-   * select a cluster or a region.
-   */
-  private void addProcedures(
-      String id, MarkdownTree tree, Procedures procedures, List<Imported> drafts) {
-    boolean apart = !drafts.isEmpty();
-    List<Node> shared = apart ? List.of() : procedures.rest;
-    List<Node> before = shared.subList(0, Math.min(procedures.preamble, shared.size()));
-    List<Node> after = shared.subList(before.size(), shared.size());
-    Set<String> taken = new HashSet<>(Set.of(id));
-    for (Procedures.Procedure procedure : procedures.found) {
-      draft(
-              DraftIds.ofProcedure(id, procedure.title(), taken),
-              draft -> {
-                DraftBody body = MarkdownSteps.read(draft, tree, text, before, procedure, after);
-                List<String> open =
-                    apart ? List.of(draft.text("draft.todo.outside", id)) : List.of();
-                return new DraftBody(
-                    body.title(), body.summary(), body.steps(), open, body.after());
-              })
-          .ifPresent(drafts::add);
-    }
   }
 
   /** Empty if there are no steps. */

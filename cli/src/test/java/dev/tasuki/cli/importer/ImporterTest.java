@@ -2,6 +2,7 @@ package dev.tasuki.cli.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.cli.importer.markdown.SectionRoles;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,8 @@ class ImporterTest {
     DocumentText document =
         DocumentText.of(text.getBytes(StandardCharsets.UTF_8), Optional.empty());
     List<Importer.Imported> drafts =
-        new Importer(document, name, "@sre", "local", Locale.ENGLISH).drafts("draft", false);
+        new Importer(document, name, "@sre", "local", Locale.ENGLISH)
+            .drafts("draft", _ -> new SectionRoles());
     drafts.forEach(one -> assertThat(one.errors()).as(one.draft().text()).isEmpty());
     if (name.endsWith(".md")) {
       // Until its review, a draft must run no script, and a dry run would run a script.read.

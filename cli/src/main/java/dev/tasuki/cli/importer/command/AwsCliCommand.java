@@ -1,6 +1,5 @@
 package dev.tasuki.cli.importer.command;
 
-import static dev.tasuki.cli.importer.draft.DraftStep.map;
 
 import dev.tasuki.catalogue.aws.operation.AwsOperation;
 import dev.tasuki.catalogue.aws.operation.AwsService;
@@ -27,13 +26,6 @@ record AwsCliCommand(Draft draft, ShellSettings settings) {
       Map.of("s3api", "s3", "s3", "", "configservice", "config", "deploy", "codedeploy");
 
   /**
-   * A call whose answer a variable takes.
-   *
-   * @param value the text that stands for it
-   */
-  record Captured(List<DraftStep> steps, String value) {}
-
-  /**
    * The words of a line.
    *
    * @param own options of the CLI itself
@@ -42,31 +34,13 @@ record AwsCliCommand(Draft draft, ShellSettings settings) {
   private record CliLine(
       List<String> command, Map<String, String> own, Map<String, List<String>> options) {}
 
-  private record CliCall(ImportedAwsCall call, DraftStep step) {}
-
   List<DraftStep> steps(List<String> words) {
     CliLine line = split(words);
-    DraftStep step = call(line).step();
+    DraftStep step = call(line);
     if (line.own().containsKey("query")) {
       step.decide(draft.text("draft.todo.filter", "--query " + line.own().get("query")));
     }
     return List.of(step);
-  }
-
-  Captured capture(List<String> words, String variable, String field) {
-    CliLine line = split(words);
-    if (!line.own().containsKey("query") || !"text".equals(line.own().get("output"))) {
-      throw new NotUnderstoodException("draft.why.capture", variable);
-    }
-    CliCall made = call(line);
-    ImportedAwsCall.Selected kept = made.call().select("." + line.own().get("query"));
-    if (!kept.type().matches("string|int")) {
-      throw new NotUnderstoodException("draft.why.capture", variable);
-    }
-    DraftStep step =
-        made.call().keeping(made.step(), map(field, new DraftStep.Condition(kept.expression())));
-    return new Captured(
-        List.of(step), draft.parameters().typed("steps." + step.id() + "." + field, kept.type()));
   }
 
   private static CliLine split(List<String> words) {
@@ -99,7 +73,7 @@ record AwsCliCommand(Draft draft, ShellSettings settings) {
     return line;
   }
 
-  private CliCall call(CliLine line) {
+  private DraftStep call(CliLine line) {
     List<String> command = line.command();
     if (command.size() < 2) {
       throw new NotUnderstoodException("draft.why.command", "aws " + String.join(" ", command));
@@ -126,13 +100,12 @@ record AwsCliCommand(Draft draft, ShellSettings settings) {
       given.putAll(fields);
     }
     line.options().forEach((name, values) -> option(call, name, values, given));
-    own(line, "region").or(() -> settings.region).ifPresent(region -> more.put("region", region));
+    own(line, "region").ifPresent(region -> more.put("region", region));
     own(line, "max-items").ifPresent(most -> more.put("limit", draft.parameters().number(most)));
     DraftStep step = call.step(command.getLast(), given, more);
     own(line, "profile")
-        .or(() -> settings.profile)
         .ifPresent(profile -> step.set("target", settings.target("account", profile)));
-    return new CliCall(call, step);
+    return step;
   }
 
   private static Optional<String> own(CliLine line, String name) {

@@ -26,7 +26,7 @@ final class KubectlCommand {
 
   List<DraftStep> steps(List<String> words) {
     KubectlArguments arguments = new KubectlArguments(words);
-    Optional<String> context = arguments.option("context").or(() -> settings.context);
+    Optional<String> context = arguments.option("context");
     String verb = arguments.word();
     List<DraftStep> steps =
         switch (verb) {

@@ -26,11 +26,11 @@ public final class SingleCommand {
     if (!PLAIN_COMMAND.matcher(shape).matches() || shape.contains("{{")) {
       return Optional.empty();
     }
-    ShellWords words = new ShellWords(origin.filled(), new ShellVariables(draft), false);
-    if (words.shellOnly.isPresent()) {
+    Optional<List<String>> words = ShellWords.of(origin.filled());
+    if (words.isEmpty()) {
       return Optional.empty();
     }
-    List<String> command = words.commands.getFirst();
+    List<String> command = words.get();
     ShellSettings settings = new ShellSettings(draft);
     try {
       draft.requireAccepted(origin);
@@ -43,5 +43,24 @@ public final class SingleCommand {
     } catch (NotUnderstoodException _) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * The same for a change that says where it works. What a command reads is left to a script, whose
+   * output a responder sees as the document describes it.
+   */
+  public static Optional<List<DraftStep>> change(Draft draft, DraftOrigin origin) {
+    String line = origin.filled().replaceAll("\\h*\\\\\\n\\h*", " ");
+    return steps(
+            draft,
+            new DraftOrigin(
+                origin.number(), origin.place(), origin.title(), origin.written(), line))
+        .filter(steps -> DraftStep.in(steps).anyMatch(DraftStep::changes))
+        .filter(steps -> DraftStep.in(steps).noneMatch(SingleCommand::differs));
+  }
+
+  /** Whether the step leaves something open that the command does not. */
+  private static boolean differs(DraftStep step) {
+    return step.hasDecisions() || step.call().toString().contains("params.currentNamespace");
   }
 }

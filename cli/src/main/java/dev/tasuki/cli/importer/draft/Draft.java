@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,7 +26,11 @@ public final class Draft {
   /** A task takes 2,000 characters, with the values that are filled in. */
   private static final int TASK_LENGTH = 1500;
 
-  private static final Pattern EXAMPLE =
+  /** The dialog of a form in Slack takes 2,600 characters, after they are escaped. */
+  private static final int ESCAPED_LENGTH = 2200;
+
+  /** Finds values that look like examples. */
+  public static final Pattern EXAMPLE =
       Pattern.compile(
           "(?i)[\\w.-]{0,40}(xxx|yyyy-mm|your[-_]|example|\\bmy-|1234567890|111122223333|\\.\\.\\.|…|○○|〇〇)[\\w.-]{0,40}");
 
@@ -33,7 +38,6 @@ public final class Draft {
   private final String owner;
   private final String runner;
   private final DraftParameters parameters = new DraftParameters();
-  private final PassedValues passedValues = new PassedValues(this);
   private final Set<String> ids = new HashSet<>();
   private final DraftHead head = new DraftHead();
   private int origins;
@@ -70,10 +74,6 @@ public final class Draft {
 
   public DraftParameters parameters() {
     return parameters;
-  }
-
-  public PassedValues passedValues() {
-    return passedValues;
   }
 
   /** An id that no other step has. */
@@ -121,7 +121,6 @@ public final class Draft {
     changes.forEach(change -> protect(change, steps));
     for (DraftStep step : steps) {
       step.origin = origin.number();
-      step.command = origin.written();
     }
     if (!changes.isEmpty()) {
       String gate = text("draft.gate", title, called(main));
@@ -140,7 +139,7 @@ public final class Draft {
         .filter(step -> !step.waits() && !step.keys.containsKey("keep"))
         .forEach(step -> step.set("evidence", title));
     Matcher example = EXAMPLE.matcher(origin.filled().replaceAll("\uE000[^\uE001]*\uE001", " "));
-    if (example.find()) {
+    if (example.find() && !head.needsReview()) {
       main.decide(text("draft.todo.example", example.group()));
     }
     String written = scripts ? "" : ": " + DraftText.line(origin.written(), 300);
@@ -163,7 +162,11 @@ public final class Draft {
   private void protect(DraftStep change, List<DraftStep> steps) {
     ContractFacts facts = change.facts().orElseThrow();
     if (facts.inverse() instanceof Inverse.Unknown) {
-      change.set("undo", map("none", text("draft.undo.open"))).decide(text("draft.todo.undo"));
+      change.set("undo", map("none", text("draft.undo.open")));
+      // A draft that needs a review has one TODO for all of these.
+      if (!head.needsReview()) {
+        change.decide(text("draft.todo.undo"));
+      }
     }
     if (facts.risk().atLeast(Risk.IRREVERSIBLE)
         && steps.stream().noneMatch(step -> step.keys.containsKey("evidence"))) {
@@ -197,7 +200,7 @@ public final class Draft {
         objections.unfilled.contains(origin.number()) ? origin.written() : origin.filled();
     String masked = DraftText.masked(whole);
     String title = title(origin);
-    List<String> parts = parts(masked.strip());
+    List<String> parts = pages(masked.strip());
     List<DraftStep> tasks = new ArrayList<>();
     for (int i = 0; i < parts.size(); i++) {
       Map<String, Object> with = map("text", parts.get(i), "who", List.of(owner));
@@ -206,7 +209,6 @@ public final class Draft {
       }
       DraftStep task = DraftStep.action(id("byHand"), DraftStep.TASK, with);
       task.origin = origin.number();
-      task.command = origin.written();
       task.set("title", parts.size() == 1 ? title : text("draft.part", title, i + 1, parts.size()));
       tasks.add(
           gated
@@ -223,14 +225,17 @@ public final class Draft {
     return tasks;
   }
 
-  /** Cut at the ends of lines where that is possible, and never within an expression. */
-  private static List<String> parts(String text) {
-    List<String> parts = new ArrayList<>();
+  /**
+   * Divides a text so that a task, and a dialog of Slack, show each page in full. It is cut at the
+   * ends of lines where that is possible, and never within an expression.
+   */
+  public static List<String> pages(String text) {
+    List<String> pages = new ArrayList<>();
     int at = 0;
-    while (text.length() - at > TASK_LENGTH) {
-      int end = text.lastIndexOf('\n', at + TASK_LENGTH);
+    for (int limit = endOfPage(text, 0); limit < text.length(); limit = endOfPage(text, at)) {
+      int end = text.lastIndexOf('\n', limit);
       if (end <= at) {
-        end = at + TASK_LENGTH;
+        end = limit;
         int open = text.lastIndexOf(DraftText.OPEN, end);
         if (open > at && text.indexOf(DraftText.CLOSE, open) >= end) {
           end = open;
@@ -238,11 +243,27 @@ public final class Draft {
           end--;
         }
       }
-      parts.add(text.substring(at, end));
+      pages.add(text.substring(at, end));
       at = text.charAt(end) == '\n' ? end + 1 : end;
     }
-    parts.add(text.substring(at));
-    return parts.stream().filter(part -> !part.isBlank()).toList();
+    pages.add(text.substring(at));
+    return pages.stream().filter(page -> !page.isBlank()).toList();
+  }
+
+  private static int endOfPage(String text, int from) {
+    int end = from;
+    for (int escaped = 0;
+        end < text.length() && end - from < TASK_LENGTH && escaped < ESCAPED_LENGTH;
+        end++) {
+      escaped += "&<>".indexOf(text.charAt(end)) < 0 ? 1 : "&amp;".length();
+    }
+    return end;
+  }
+
+  /** Why the checker refused an origin's actions in an earlier draft. */
+  public Optional<String> refusal(DraftOrigin origin) {
+    return Optional.ofNullable(objections.refused.get(origin.number()))
+        .map(why -> text("draft.why.checker", why.replaceFirst("[.。]$", "")));
   }
 
   public DraftHead head() {
@@ -265,8 +286,6 @@ public final class Draft {
     return new DraftStep().set("id", id(id)).set("ask", ask);
   }
 
-  /** Returns a reference to a form field of a manual task. */
-  public static String field(DraftStep task, String name) {
-    return DraftText.of("steps." + task.id() + ".fields." + name);
-  }
+/** Returns a reference to a form field of a manual task. */
+public static String field(DraftStep task, String name) { return DraftText.of("steps." + task.id() + ".fields." + name); }
 }

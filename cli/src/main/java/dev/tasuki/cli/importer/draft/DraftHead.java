@@ -10,6 +10,7 @@ import java.util.Map;
 public final class DraftHead {
   private final List<Map<String, Object>> triggers = new ArrayList<>();
   private final Map<String, SourceText> children = new LinkedHashMap<>();
+  private final List<String> leftOut = new ArrayList<>();
   private String maxDuration = "";
   private boolean needsReview;
   private String id = "";
@@ -23,6 +24,15 @@ public final class DraftHead {
   /** Keeps the draft from being executed, because its source leaves the meaning to a reader. */
   public void requireReview() {
     needsReview = true;
+  }
+
+  /** Lists a part of the source that no step shows. */
+  public void leaveOut(String what) {
+    leftOut.add(DraftText.masked(what));
+  }
+
+  List<String> leftOut() {
+    return List.copyOf(leftOut);
   }
 
   boolean needsReview() {

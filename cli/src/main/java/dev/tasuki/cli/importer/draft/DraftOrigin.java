@@ -9,10 +9,6 @@ package dev.tasuki.cli.importer.draft;
  * @param filled the same with its variables as expressions ({@link DraftText})
  */
 public record DraftOrigin(int number, String place, String title, String written, String filled) {
-  public DraftOrigin followedBy(DraftOrigin next) {
-    return new DraftOrigin(
-        number, place, title, written + "\n" + next.written, filled + "\n" + next.filled);
-  }
 
   public DraftOrigin numbered(int other) {
     return new DraftOrigin(other, place, title, written, filled);

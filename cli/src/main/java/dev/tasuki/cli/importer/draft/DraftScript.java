@@ -3,10 +3,8 @@ package dev.tasuki.cli.importer.draft;
 import static dev.tasuki.cli.importer.draft.DraftStep.map;
 
 import dev.tasuki.catalogue.script.VariableNames;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -122,19 +120,6 @@ public final class DraftScript {
    */
   public DraftStep shell(String interpreter, String template) {
     return step(interpreter, render(template));
-  }
-
-  /**
-   * The same for a script that runs in the Bash of another place, which gets its variables too.
-   *
-   * @param login the command that leads there, such as {@code ssh app-1}
-   */
-  public DraftStep shellThrough(String login, String template) {
-    String script = render("remote() {\n" + template + "\n}\n" + login + " bash -s");
-    List<String> names = new ArrayList<>(env.keySet());
-    names.addAll(secrets.keySet());
-    String values = names.isEmpty() ? "" : "declare -p " + String.join(" ", names) + "; ";
-    return step("bash", script + " <<< \"$(" + values + "declare -f remote); remote </dev/null\"");
   }
 
   /**

@@ -23,9 +23,6 @@ public final class DraftStep {
   /** The number of the command that it came from; 0 if it came from none. */
   int origin;
 
-  /** That command as the document has it. */
-  String command = "";
-
   /** An expression that is written without {@code ${}}. */
   public record Condition(String text) {}
 
@@ -72,6 +69,10 @@ public final class DraftStep {
     return this;
   }
 
+  public boolean hasDecisions() {
+    return !decisions.isEmpty();
+  }
+
   public DraftStep comment(String text) {
     comments.add(text);
     return this;
@@ -91,7 +92,11 @@ public final class DraftStep {
     return List.of(keys.getOrDefault("action", ""), with());
   }
 
-  boolean isScript() {
+  public boolean finishes() {
+    return keys.containsKey("finish");
+  }
+
+  public boolean isScript() {
     return SCRIPT.equals(keys.get("action"));
   }
 
@@ -133,7 +138,7 @@ public final class DraftStep {
   }
 
   /** All steps in a tree of maps, lists and steps, in the order of the file. */
-  static Stream<DraftStep> in(Object tree) {
+  public static Stream<DraftStep> in(Object tree) {
     return switch (tree) {
       case DraftStep step -> Stream.concat(Stream.of(step), in(step.keys));
       case Map<?, ?> map -> map.values().stream().flatMap(DraftStep::in);

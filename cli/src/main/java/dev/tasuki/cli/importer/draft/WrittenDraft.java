@@ -32,7 +32,7 @@ public final class WrittenDraft {
   public WrittenDraft(Draft draft, DraftBody body, String id, String source) {
     this.draft = draft;
     List<DraftStep> steps = new ArrayList<>(body.steps());
-    draft.passedValues().link(steps);
+
     all = DraftStep.in(steps).toList();
     boolean cluster = !onCluster().isEmpty();
     String target = cluster ? "cluster" : inAccount().isEmpty() ? "none" : "account";
@@ -58,6 +58,7 @@ public final class WrittenDraft {
           "",
           local ? draft.text("draft.note.local") : draft.text("draft.note.runner", draft.runner()));
     }
+    draft.head().leftOut().forEach(one -> yaml.comment("", one));
     yaml.entry("", "runbook", id);
     if (draft.head().needsReview()) {
       yaml.decision("", draft.text("draft.todo.review"));
@@ -199,6 +200,11 @@ public final class WrittenDraft {
 
   public long tasks() {
     return all.stream().filter(DraftStep::isTask).count();
+  }
+
+  /** The parts of the source that no step shows. */
+  public List<String> leftOut() {
+    return draft.head().leftOut();
   }
 
   /** The open decisions, by their line. */

@@ -16,6 +16,9 @@ final class JobScript {
   private static final Pattern WINDOWS =
       Pattern.compile("(?i)\\b(powershell|cmd|cscript)\\b|\\.(exe|bat)\\b");
 
+  private static final Pattern WINDOWS_LINE =
+      Pattern.compile(
+          "(?i)^\\h*\"?(?:powershell|cmd|cscript|[^\\s\"]+\\.(?:exe|bat|cmd|ps1))(?![\\w./-])|(?<![\\w%])[a-z]:\\\\\\w{2}|^\\h*(?-i:[A-Z][a-z]+-[A-Z][a-z]\\w+)\\h");
   private static final Pattern WINDOWS_FILE =
       Pattern.compile("(?i)\\.(ps1|bat|cmd|vbs|exe)(?!\\S)");
 
@@ -42,8 +45,23 @@ final class JobScript {
     this.place = place;
   }
 
-  /** The step for a command line. */
+  /**
+   * The step for a command line.
+   *
+   * @throws NotUnderstoodException if it is for Windows
+   */
   DraftStep line(String line) {
+    if (WINDOWS_LINE.matcher(line).find()) {
+      throw new NotUnderstoodException("rundeck.why.windows");
+    }
+    ContextReference.IN_SCRIPT
+        .matcher(line)
+        .results()
+        .map(MatchResult::group)
+        .distinct()
+        .forEach(
+            token ->
+                job.notes().decide(job.draft().text("rundeck.todo.literalToken", place, token)));
     return wrapped(words(line));
   }
 

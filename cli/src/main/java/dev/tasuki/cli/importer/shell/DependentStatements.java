@@ -49,8 +49,8 @@ public final class DependentStatements {
     }
     return statements.getFirst().text().startsWith("!/")
         || statements.stream()
-            .filter(one -> runs(one) && !ShellDefinitions.hasFunction(one.text()))
-            .anyMatch(one -> SPANS_BLOCK.matcher(CommandWrappers.code(one.text())).find());
+            .filter(one -> runs(one) && ShellNames.function(one.text()).isEmpty())
+            .anyMatch(one -> SPANS_BLOCK.matcher(ShellCode.code(one.text())).find());
   }
 
   private static boolean runs(ShellStatement statement) {

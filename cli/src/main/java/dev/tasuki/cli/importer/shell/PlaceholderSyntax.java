@@ -8,7 +8,7 @@ public final class PlaceholderSyntax {
   public static final Pattern PATTERN =
       Pattern.compile(
           "(?<!<)<<?([\\p{L}_][^<>|&;$'\"=`\\n]{0,60})(?<!\\s)>>?"
-              + "|\\{\\{\\s*(?!end\\b|else\\b)(?:\\$labels\\.)?([\\p{L}_][\\p{L}\\w-]{0,60})\\s*}}"
+              + "|\\{\\{\\s*(?!end\\b|else\\b)(?:\\$labels\\.)?((?!range\\h|json\\h|if\\h|index\\h)[\\p{L}_][\\p{L}\\w\\h-]{0,60}?)\\s*}}"
               + "|(?<!\\S)[\\[{](?![A-Z]-[A-Z]])([A-Z][A-Z0-9_-]{2,60}|(?<=\\[)[a-z]{3}[a-z_-]{1,57})[\\]}](?!\\S)"
               + "|【([^【】\\n]{1,60})】"
               + "|\\$\\{([a-z]++(?:-[a-z]++)++)}");

@@ -21,6 +21,6 @@ public final class SecretReads {
 
   /** Whether the value goes to the screen, and not to a variable, a file or another program. */
   public static boolean prints(String command) {
-    return in(command) && !KEPT.matcher(CommandWrappers.code(command)).find();
+    return in(command) && !KEPT.matcher(ShellCode.code(command)).find();
   }
 }

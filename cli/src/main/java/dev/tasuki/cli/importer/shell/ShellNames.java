@@ -3,15 +3,15 @@ package dev.tasuki.cli.importer.shell;
 import dev.tasuki.cli.importer.draft.ShellQuoting;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the variables that a piece of shell code reads and sets. */
 public final class ShellNames {
   private static final Pattern READ = Pattern.compile("\\$\\{?[#!]?([A-Za-z_]\\w*)");
   private static final Pattern WORD = Pattern.compile("(?<![\\w$])[A-Za-z_]\\w*");
-  private static final String START = "(?:" + CommandWrappers.START + "|\\)\\h+)";
+  private static final String START = "(?:" + ShellCode.START + "|\\)\\h+)";
 
   /** An assignment that stands before a command sets nothing in the shell. */
   private static final Pattern ASSIGNED =
@@ -20,12 +20,19 @@ public final class ShellNames {
   private static final Pattern DECLARED =
       Pattern.compile(START + "(?:export|declare|readonly|local|mapfile|readarray)\\h([^\\n;&|]*)");
   private static final Pattern EXPORTED = Pattern.compile(START + "export\\h([^\\n;&|]*)");
-  private static final Pattern UNSET = Pattern.compile(START + "unset\\h([^\\n;&|]*)");
   private static final Pattern LOOPED =
       Pattern.compile("\\bfor\\h+(?:\\(\\(\\h*)?(\\w+)|\\bread\\h([^\\n;&|<]*)");
   private static final Pattern NAME = Pattern.compile("(?<!\\S)([A-Za-z_]\\w*)(?=\\+?=|\\s|$)");
 
+  private static final Pattern FUNCTION =
+      Pattern.compile("(?m)^\\h*(?:function\\h+([\\w-]+)|([\\w-]+)\\h*\\(\\))");
+
   private ShellNames() {}
+
+  /** The name of the first function that the text defines. */
+  public static Optional<String> function(String text) {
+    return FUNCTION.matcher(text).results().map(PlaceholderSyntax::name).findFirst();
+  }
 
   public static Set<String> readBy(String text) {
     ShellQuoting quoting = new ShellQuoting(text);
@@ -54,15 +61,6 @@ public final class ShellNames {
     return Pattern.compile("\\$\\{" + name + ":?[-=+]").matcher(text).find();
   }
 
-  /** Whether it surely gives the variable a new value before it reads the old one. */
-  public static boolean isSetFirst(String text, String name) {
-    Matcher assignment =
-        Pattern.compile("(?m)^(?:export\\h+)?" + name + "=.*").matcher(outer(text));
-    return assignment.find()
-        && setBy(text).contains(name)
-        && !readBy(text.substring(0, assignment.end())).contains(name);
-  }
-
   /** The variables that stay set after it. */
   public static Set<String> setBy(String text) {
     String code = outer(text);
@@ -74,7 +72,7 @@ public final class ShellNames {
 
   /** The variables that are local to the text: those of its loops and its subshells. */
   public static Set<String> ownOf(String text) {
-    Set<String> names = names(CommandWrappers.code(text), ASSIGNED);
+    Set<String> names = names(ShellCode.code(text), ASSIGNED);
     names.removeAll(names(outer(text), ASSIGNED));
     names.addAll(loopedIn(text));
     return names;
@@ -84,12 +82,8 @@ public final class ShellNames {
     return names(outer(text), EXPORTED);
   }
 
-  public static Set<String> unsetBy(String text) {
-    return names(outer(text), UNSET);
-  }
-
   private static Set<String> loopedIn(String text) {
-    Set<String> names = names(CommandWrappers.code(text), LOOPED);
+    Set<String> names = names(ShellCode.code(text), LOOPED);
     Pattern.compile("\\bfor\\h*\\(\\(\\h*(\\w+)")
         .matcher(text)
         .results()

@@ -1,6 +1,5 @@
 package dev.tasuki.cli.importer.shell;
 
-import dev.tasuki.cli.importer.draft.ProseWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +30,9 @@ public record ShellStatement(Kind kind, int line, String text, boolean corrected
   private static final Pattern PROMPT =
       Pattern.compile(
           "\\s*(?:(?:\\(\\S+\\)\\s)?(?:\\[[^\\]]{1,80}]\\s?[$#]|[\\w.-]+@[\\w.-]+[:\\s][^$#%]{0,80}[$#%]|(?:ba)?sh-[0-9.]+[$#]|~?\\s?[$%❯>＄])[\\s\u3000]+|[$＄](?=(?:kubectl|aws)\\s))");
+  private static final Pattern FOREIGN_PROMPT =
+      Pattern.compile(
+          "^\\h*(?:\\(\\S+\\)\\h)?(?:\\[?[\\w.-]+@[\\w.-]+(?:[:\\h][^$#%]{0,80})?]?[$#%]|[a-z][\\w.:~/-]*\\h?(?<![^~]\\h)[$#]|\\(\\S+[#$]\\))\\h");
   private static final Pattern KNOWN = Pattern.compile("(?s)\\s*(kubectl|aws)\\s.*");
   private static final Pattern QUOTED_OR_COMMENT =
       Pattern.compile("(?s)\\\\.|'[^']*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"|(?<!\\S)#[^\\n]*+");
@@ -58,16 +60,13 @@ public record ShellStatement(Kind kind, int line, String text, boolean corrected
     return PROMPT.matcher(line).lookingAt() && !line.stripLeading().startsWith(">");
   }
 
-  /** The {@code user@host} that the prompt of a line shows. */
-  public static Optional<String> placeInPrompt(String line) {
-    Matcher prompt = PROMPT.matcher(line);
-    return prompt.lookingAt()
-        ? Pattern.compile("[\\w.-]+@[\\w.-]+")
-            .matcher(prompt.group())
-            .results()
-            .map(MatchResult::group)
-            .findFirst()
-        : Optional.empty();
+  /** The first prompt of a block that names a machine, or is that of root. */
+  public static Optional<String> foreignPrompt(List<String> lines) {
+    return lines.stream()
+        .flatMap(line -> FOREIGN_PROMPT.matcher(line).results())
+        .map(found -> found.group().strip())
+        .findFirst()
+        .or(() -> Optional.of("#").filter(_ -> hasRootPrompts(lines)));
   }
 
   /** Whether a block begins with a command after a #, and has none that is written otherwise. */
@@ -77,7 +76,7 @@ public record ShellStatement(Kind kind, int line, String text, boolean corrected
         && lines.stream().noneMatch(CommandLines::isCommand);
   }
 
-  public static boolean followsRootPrompt(String line) {
+  private static boolean followsRootPrompt(String line) {
     return line.matches(
             "\\s*#\\x20(?!(?:if|for|while|until|set|wait|test|read|find|make)\\h[a-z])[a-z./]\\S*\\x20.*")
         && CommandLines.isCommand(line.strip().substring(1));
@@ -105,9 +104,11 @@ public record ShellStatement(Kind kind, int line, String text, boolean corrected
               || (!inData && KNOWN.matcher(typed).matches() && !typed.matches("\\S+\\h{3}.*"));
       boolean runs =
           verdict == CommandLines.Verdict.COMMAND
-              || (verdict == CommandLines.Verdict.POSSIBLE && !inOutput);
+              || (verdict == CommandLines.Verdict.POSSIBLE
+                  && !inOutput
+                  && (found.isEmpty() || typed.contains(" ")));
       inOutput = false;
-      if (typed.startsWith("#") || ProseWords.BARE_OR.in(line)) {
+      if (typed.startsWith("#")) {
         found.add(
             new ShellStatement(Kind.COMMENT, at, line.replaceFirst("^[#＃]+", "").strip(), false));
       } else if (verdict == CommandLines.Verdict.OTHER_INPUT && !inData) {

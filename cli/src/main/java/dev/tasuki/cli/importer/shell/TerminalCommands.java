@@ -114,7 +114,7 @@ public final class TerminalCommands {
 
   public static Optional<Found> in(String text) {
     // A line that goes on after a backslash is still the same command.
-    String code = CommandWrappers.code(text).replace("\\\n", "  ");
+    String code = ShellCode.code(text).replace("\\\n", "  ");
     for (var one : COMMAND.matcher(code).results().toList()) {
       String whole = one.group(2).strip();
       String command = PREFIX.matcher(whole).replaceFirst("");

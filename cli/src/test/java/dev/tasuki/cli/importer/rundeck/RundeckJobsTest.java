@@ -8,6 +8,7 @@ import dev.tasuki.cli.importer.DocumentText;
 import dev.tasuki.cli.importer.DraftIds;
 import dev.tasuki.cli.importer.Importer;
 import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import dev.tasuki.cli.importer.markdown.SectionRoles;
 import dev.tasuki.problem.RunbookError;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +30,7 @@ class RundeckJobsTest {
     DocumentText document =
         DocumentText.of(text.getBytes(StandardCharsets.UTF_8), Optional.empty());
     return new Importer(document, name, "@sre", "local", Locale.ENGLISH)
-        .drafts(DraftIds.ofFile(name), false);
+        .drafts(DraftIds.ofFile(name), _ -> new SectionRoles());
   }
 
   static List<String> checked(String name, String text) {

@@ -1,0 +1,43 @@
+package dev.tasuki.cli.author;
+
+import dev.tasuki.cli.Terminal;
+import dev.tasuki.cli.importer.markdown.Part.Section;
+import dev.tasuki.cli.importer.markdown.SectionRoles;
+import dev.tasuki.cli.importer.markdown.SectionRoles.Role;
+import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.values.message.Text;
+import java.util.Optional;
+
+/** Asks the author, in a terminal, what each section of a document is. */
+record ImportQuestions(Terminal terminal, SectionRoles roles) {
+  void askAbout(Section root) {
+    Section top = root.sections().size() == 1 ? root.sections().getFirst() : root;
+    if (!top.sections().isEmpty()) {
+      terminal.show(Text.of("cli.import.roles").in(terminal.language()) + "\n");
+      askInside(top, "");
+    }
+  }
+
+  /** Returns false at the end of the input, which leaves the other sections as they are. */
+  private boolean askInside(Section parent, String indent) {
+    for (Section section : parent.sections()) {
+      Optional<Role> role = ask(indent + TerminalText.line(section.title()) + " [1-5]: ");
+      if (role.isEmpty()) {
+        return false;
+      }
+      roles.set(section, role.get());
+      if (role.get() != Role.OMIT && !askInside(section, indent + "  ")) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private Optional<Role> ask(String question) {
+    Optional<String> answer = terminal.ask().apply(question).map(String::strip);
+    while (answer.filter(one -> !one.matches("[1-5１-５]?")).isPresent()) {
+      answer = terminal.ask().apply(question).map(String::strip);
+    }
+    return answer.map(one -> one.isEmpty() ? Role.ASK : Role.values()[Integer.parseInt(one) - 1]);
+  }
+}

@@ -1,0 +1,157 @@
+package dev.tasuki.cli.importer.markdown;
+
+import dev.tasuki.cli.importer.command.ShellWords;
+import dev.tasuki.cli.importer.command.SingleCommand;
+import dev.tasuki.cli.importer.draft.Draft;
+import dev.tasuki.cli.importer.draft.DraftOrigin;
+import dev.tasuki.cli.importer.draft.DraftScript;
+import dev.tasuki.cli.importer.draft.DraftStep;
+import dev.tasuki.cli.importer.draft.DraftText;
+import dev.tasuki.cli.importer.shell.SecretReads;
+import dev.tasuki.cli.importer.shell.ShellNames;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Drafts the script or the typed change for commands that run together. */
+final class AutomatedCommands {
+  private static final Pattern OF_THE_MACHINE =
+      Pattern.compile(
+          "HOME|PATH|USER|PWD|SHELL|HOSTNAME|RANDOM|TMPDIR|E?UID|IFS|SECONDS|LANG|PIPESTATUS|BASH\\w*|_");
+  private static final Pattern CUTS_PIPE =
+      Pattern.compile("\\|\\h*(?:head|grep\\h+-\\w*[qm])\\b|\\byes\\h*\\|");
+
+  final List<DraftStep> steps = new ArrayList<>();
+
+  /** The earlier lines that the script repeats. */
+  final List<ShellHistory.Line> setUp;
+
+  private final Draft draft;
+  private final ShellHistory history;
+  private final CommandValues values;
+  private final DraftScript script;
+  private final List<String> body = new ArrayList<>();
+  private final Set<String> computed = new LinkedHashSet<>();
+
+  /**
+   * Drafts them.
+   *
+   * @param origin with the commands as its text. The number after its own is that of the script
+   */
+  AutomatedCommands(
+      Draft draft,
+      ShellHistory history,
+      Certainty certainty,
+      String document,
+      DraftOrigin origin,
+      int line,
+      List<String> commands) {
+    this.draft = draft;
+    this.history = history;
+    values = new CommandValues(draft, line);
+    script = new DraftScript(draft, "run" + line);
+    setUp = history.neededBy(origin.written());
+    List<String> head = new ArrayList<>(setUp.stream().map(ShellHistory.Line::text).toList());
+    history.exportFor(setUp).ifPresent(head::add);
+    boolean program = origin.written().startsWith("#!");
+    for (String command : commands) {
+      String filled = CommandValues.marked(command, values::value);
+      supplyVariables(filled);
+      body.add(filled);
+      if (!program) {
+        ShellWords.pipelines(filled).forEach(one -> remember(one, certainty, line));
+      }
+    }
+    String text = String.join("\n", body);
+    steps.addAll(values.form(origin.written()));
+    DraftOrigin filled =
+        new DraftOrigin(origin.number(), origin.place(), origin.title(), origin.written(), text);
+    Optional<List<DraftStep>> typed =
+        head.isEmpty() ? SingleCommand.change(draft, filled) : Optional.empty();
+    if (typed.isPresent()) {
+      steps.addAll(typed.get());
+      return;
+    }
+    if (!program && !text.contains("$?")) {
+      head.addFirst(CUTS_PIPE.matcher(text).find() ? "set -e" : "set -eo pipefail");
+    }
+    head.add(text);
+    computed.stream()
+        .filter(
+            name -> history.exports(name) || reads(document, name) > reads(origin.written(), name))
+        .forEach(name -> head.add(output(name, text)));
+    DraftStep step = script.shell("bash", String.join("\n", head));
+    steps.addAll(draft.actions(filled.numbered(-origin.number()), List.of(step)));
+  }
+
+  /** A variable that nothing has set is asked for. If a file may have set it, the shell checks. */
+  private void supplyVariables(String command) {
+    for (String name : ShellNames.readBy(command)) {
+      boolean own =
+          ShellNames.ownOf(command).contains(name)
+              || (ShellNames.setBy(command).contains(name)
+                  && !command.matches("(?:export\\h+)?" + name + "=[^;&\\n]*"));
+      if (!own
+          && !history.knows(name)
+          && !OF_THE_MACHINE.matcher(name).matches()
+          && !ShellNames.hasDefault(command, name)) {
+        String line =
+            history.hasLoadedFile()
+                ? ": \"${" + name + ":?}\""
+                : name + "=" + values.value(name, "");
+        if (!body.contains(line)) {
+          body.add(line);
+        }
+      }
+    }
+  }
+
+  private void remember(String command, Certainty certainty, int line) {
+    if (history.keep(values.later(command), script.id())) {
+      return;
+    }
+    boolean assignment = command.matches("(?s)export\\h+\\w+=.*");
+    if (!assignment) {
+      certainty.notCarried(line, DraftText.readable(command));
+    }
+    for (String name : ShellNames.setBy(command)) {
+      if (command.contains(name + "=(") || !name.matches("[A-Za-z]\\w*")) {
+        certainty.notCarried(line, "export " + name);
+      } else {
+        computed.add(name);
+        String value = "steps." + script.id() + ".outputs." + outputName(name) + ".value()";
+        history.keep(
+            name,
+            draft.parameters().typed(value, typeOf(name, String.join("\n", body))),
+            assignment,
+            script.id());
+      }
+    }
+  }
+
+  private String output(String name, String text) {
+    script.output(outputName(name), typeOf(name, text));
+    return "printf '%s<<TASUKI_END\\n%%s\\nTASUKI_END\\n' \"${%s-}\" >> \"$TASUKI_OUTPUT\""
+        .formatted(outputName(name), name);
+  }
+
+  /** The prefix avoids the reserved words of expressions. */
+  private static String outputName(String variable) {
+    return "var_" + variable;
+  }
+
+  private static String typeOf(String name, String script) {
+    boolean secret =
+        DraftText.namesSecret(name)
+            || SecretReads.in(
+                script.substring(Math.max(0, script.indexOf(name + "="))).split("\\n\\w+=", 2)[0]);
+    return secret ? "secret" : "string";
+  }
+
+  private static long reads(String text, String name) {
+    return Pattern.compile("(?:\\$\\{?|export\\h+)" + name + "\\b").matcher(text).results().count();
+  }
+}

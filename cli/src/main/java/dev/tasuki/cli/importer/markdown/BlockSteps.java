@@ -1,0 +1,215 @@
+package dev.tasuki.cli.importer.markdown;
+
+import dev.tasuki.cli.importer.draft.Draft;
+import dev.tasuki.cli.importer.draft.DraftOrigin;
+import dev.tasuki.cli.importer.draft.DraftScript;
+import dev.tasuki.cli.importer.draft.DraftStep;
+import dev.tasuki.cli.importer.draft.DraftText;
+import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import dev.tasuki.cli.importer.shell.DependentStatements;
+import dev.tasuki.cli.importer.shell.ShellNames;
+import dev.tasuki.cli.importer.shell.ShellStatement;
+import dev.tasuki.cli.importer.shell.ShellStatement.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Drafts a block of commands. No command runs unasked: a form shows it among the document's own
+ * words, and says where it would run.
+ */
+final class BlockSteps {
+  private final Draft draft;
+  private final String document;
+  private final Certainty certainty;
+  private final Forms forms;
+  private final ShellHistory history = new ShellHistory();
+  private boolean automates;
+
+  /**
+   * The words around a block.
+   *
+   * @param lead the text before it that no step has shown yet
+   * @param reminder the last paragraph before it, for the block's later commands
+   */
+  record Around(String title, String path, String lead, String reminder, String following) {}
+
+  /** Commands with one question, from a line of the block on; {@code why} makes them manual. */
+  private record Unit(int from, Optional<String> why, List<String> commands) {}
+
+  BlockSteps(Draft draft, String document, Certainty certainty) {
+    this.draft = draft;
+    this.document = document;
+    this.certainty = certainty;
+    forms = new Forms(draft);
+  }
+
+  boolean automates() {
+    return automates;
+  }
+
+  /** Comments and empty lines divide a block, since what follows them may be an alternative. */
+  void add(List<DraftStep> steps, Part.Code code, Around around) {
+    List<String> lines = code.lines();
+    if (!code.language().isEmpty()) {
+      Unit all =
+          new Unit(0, Optional.of(draft.text("draft.why.language", code.language())), List.of());
+      add(steps, code, all, lines.size(), around);
+      return;
+    }
+    List<ShellStatement> statements = DependentStatements.joined(ShellStatement.split(lines));
+    ShellStatement.foreignPrompt(lines).ifPresent(prompt -> certainty.prompt(code.line(), prompt));
+    // Without prompts, a line that looks like output may be a command of an unknown program.
+    boolean mixed =
+        lines.stream().noneMatch(ShellStatement::hasPrompt)
+            && statements.stream().anyMatch(one -> one.kind() == Kind.OUTPUT);
+    Unit unit = new Unit(0, Optional.of(draft.text("draft.why.mixed")), new ArrayList<>());
+    int comment = -1;
+    boolean remarked = false;
+    for (ShellStatement statement : statements) {
+      int line = code.line() + statement.line();
+      if (statement.kind() == Kind.COMMENT) {
+        certainty.read(line, statement.text());
+        comment = comment < 0 ? statement.line() : comment;
+      } else if (statement.kind() != Kind.OUTPUT) {
+        certainty.read(line, statement.comment());
+        String command = CommandDoubts.withoutTerminal(statement.text());
+        int from = comment < 0 ? statement.line() : comment;
+        boolean remark = statement.kind() == Kind.COMMAND && !statement.comment().isEmpty();
+        boolean apart =
+            comment >= 0 || remark || remarked || (from > 0 && lines.get(from - 1).isBlank());
+        if (unit.commands().isEmpty()) {
+          unit = new Unit(0, why(statement, command, mixed), new ArrayList<>());
+        } else if (why(statement, command, mixed).isPresent() != unit.why().isPresent()
+            || (apart && unit.why().isEmpty())) {
+          add(steps, code, unit, from, around);
+          unit = new Unit(from, why(statement, command, mixed), new ArrayList<>());
+        }
+        unit.commands().add(command);
+        if (unit.why().isPresent()) {
+          byHand(line, command);
+        }
+        comment = -1;
+        remarked = remark;
+      }
+    }
+    add(steps, code, unit, lines.size(), around);
+  }
+
+  private Optional<String> why(ShellStatement statement, String command, boolean mixed) {
+    return certainty
+        .doubt(command)
+        .or(
+            () ->
+                Optional.of(draft.text("draft.why.unclear"))
+                    .filter(_ -> statement.kind() == Kind.UNCLEAR))
+        .or(() -> Optional.of(draft.text("draft.why.mixed")).filter(_ -> mixed))
+        .or(() -> CommandDoubts.about(draft, command));
+  }
+
+  private void byHand(int line, String command) {
+    certainty.byHand(line, command);
+    Set<String> set = ShellNames.setBy(command);
+    history.forget(set);
+    set.stream()
+        .filter(history::exports)
+        .forEach(name -> certainty.notCarried(line, "export " + name));
+  }
+
+  private void add(List<DraftStep> steps, Part.Code code, Unit unit, int to, Around around) {
+    if (draft.overfull()) {
+      throw new NotUnderstoodException("draft.file.large");
+    }
+    int line = code.line() + unit.from();
+    String written = String.join("\n", code.lines().subList(unit.from(), to)).strip();
+    String commands = String.join("\n", unit.commands());
+    String place = draft.text("draft.place.line", String.valueOf(line));
+    String title = DraftText.line(DraftText.masked(commands.isEmpty() ? written : commands), 70);
+    DraftOrigin origin = new DraftOrigin(draft.nextOrigin(), place, title, commands, commands);
+    List<String> text =
+        new ArrayList<>(
+            List.of(around.path(), unit.from() == 0 ? around.lead() : around.reminder()));
+    if (unit.from() > 0 && !written.startsWith("#")) {
+      code.lines().subList(0, unit.from()).reversed().stream()
+          .filter(one -> one.startsWith("#"))
+          .findFirst()
+          .ifPresent(text::add);
+    }
+    text.add("```\n" + written + "\n```");
+    if (!around.following().isEmpty()) {
+      text.add(draft.text("draft.ask.following") + "\n" + around.following());
+    }
+    Optional<String> why = unit.why().or(() -> draft.refusal(origin.numbered(-origin.number())));
+    if (why.isPresent()) {
+      if (unit.why().isEmpty()) {
+        unit.commands().forEach(command -> byHand(line, command));
+      }
+      text.add(draft.text("draft.ask.manual", why.get()));
+      String answer =
+          forms.decide(
+              steps,
+              line,
+              around.title(),
+              Forms.paragraphs(text),
+              List.of("manual", "skip", "stop"));
+      String task = Forms.paragraphs(List.of(around.path(), around.reminder(), written));
+      for (DraftStep step :
+          draft.byHand(
+              new DraftOrigin(origin.number(), place, title, task, task), "", true, Map.of())) {
+        steps.add(step.set("when", new DraftStep.Condition(answer + " == 'manual'")));
+      }
+      return;
+    }
+    automates = true;
+    AutomatedCommands automated =
+        new AutomatedCommands(draft, history, certainty, document, origin, line, unit.commands());
+    text.add(question(automated, commands));
+    String answer =
+        forms.decide(steps, line, around.title(), Forms.paragraphs(text), choices(automated));
+    DraftStep.Condition run = new DraftStep.Condition(answer + " == 'run'");
+    steps.add(
+        automated.steps.size() == 1
+            ? automated.steps.getFirst().set("when", run)
+            : Forms.group(title, run.text(), automated.steps));
+  }
+
+  private String question(AutomatedCommands automated, String commands) {
+    List<String> text = new ArrayList<>();
+    if (automated.steps.stream().anyMatch(DraftStep::isScript)) {
+      text.add(
+          draft.runner().equals(Draft.LOCAL_RUNNER)
+              ? draft.text("draft.ask.local")
+              : draft.text("draft.ask.runner", draft.runner()));
+    }
+    if (DraftScript.CLUSTER_TOOL.matcher(commands).find()
+        || DraftScript.ACCOUNT_TOOL.matcher(commands).find()) {
+      text.add(draft.text("draft.ask.target", DraftText.of("target.name")));
+    }
+    if (!automated.setUp.isEmpty()) {
+      text.add(draft.text("draft.ask.setUp"));
+      automated.setUp.forEach(
+          line ->
+              text.add(
+                  "  "
+                      + DraftText.readable(line.text())
+                          .replaceAll("<steps\\.[\\w.]*?(\\w+)\\.value\\(\\)>", "<$1>")));
+    }
+    text.add(draft.text("draft.ask.command"));
+    return String.join("\n", text);
+  }
+
+  /** A script cannot share the shell of a command that was skipped, or typed by a person. */
+  private static Object choices(AutomatedCommands automated) {
+    String ready =
+        automated.setUp.stream()
+            .map(line -> "state." + line.step() + " == 'done'")
+            .distinct()
+            .collect(Collectors.joining(" && "));
+    return ready.isEmpty()
+        ? List.of("run", "done", "skip", "stop")
+        : DraftText.of("(" + ready + " ? ['run'] : []) + ['done', 'skip', 'stop']");
+  }
+}

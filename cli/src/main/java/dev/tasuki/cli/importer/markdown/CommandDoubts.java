@@ -1,0 +1,105 @@
+package dev.tasuki.cli.importer.markdown;
+
+import dev.tasuki.cli.importer.draft.Draft;
+import dev.tasuki.cli.importer.draft.DraftText;
+import dev.tasuki.cli.importer.draft.ShellQuoting;
+import dev.tasuki.cli.importer.shell.CommandLines;
+import dev.tasuki.cli.importer.shell.SecretReads;
+import dev.tasuki.cli.importer.shell.ShellCode;
+import dev.tasuki.cli.importer.shell.ShellNames;
+import dev.tasuki.cli.importer.shell.TerminalCommands;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds what keeps a command from being a script, wherever it runs. */
+final class CommandDoubts {
+  /** Something left out, a synopsis such as {@code [start|stop]}, or a remark in parentheses. */
+  private static final Pattern INCOMPLETE =
+      Pattern.compile(
+          "(?<![^\\s=])(?:\\[?\\.\\.\\.]?|…|[\\[{][\\w-]++(?:\\|[\\w-]++)++[\\]}]|\\[-[^\\]]*])(?!\\S)"
+              + "|[\\w\"']\\h+\\([\\p{L}_][^()]*\\)\\h*$|[（）※←→]");
+
+  private static final Pattern UNKNOWN_PLACEHOLDER =
+      Pattern.compile(
+          "(?<=\\h)\\[\\p{L}[\\p{L}\\w\\h-]{3,}]|\\{\\{\\h*(?!end|else|range|json|if|index)\\p{L}[^{}]*}}|/path/to/|\\$\\{\\{");
+  private static final Pattern CAPITALS =
+      Pattern.compile(
+          "(?<!-X\\h|-s\\h|--request\\h|<<\\h|-e\\h)(?<=[\\h=/@:])[A-Z][A-Z_-]{2,}[A-Z0-9](?=[\\s/@:]|$)");
+  private static final Pattern TAKES_CAPITALS =
+      Pattern.compile(
+          "(?:sudo\\h+)?(?:e?grep|echo|export|unset|printenv|for|git|iptables|redis-cli|dig)\\h.*");
+  private static final Pattern SELECTS_ONCE =
+      Pattern.compile(
+          "(?:kubectl|oc|helm|flux|aws|eksctl)\\h[^|;\\n]*--(?:(?:kube-)?context|kubeconfig|profile)\\b"
+              + "|\\b(?:aws-vault|KUBECONFIG=|AWS_PROFILE=)");
+  private static final Pattern ENDLESS =
+      Pattern.compile("(?s)while\\h+(?:true|:)(?!.*\\b(?:break|exit)\\b)|[^&>]&\\h*$");
+  private static final Pattern EXEC =
+      Pattern.compile(
+          "(?s)((?:kubectl|oc)\\h[^|;\\n]*?)\\h-(?:it|ti)(\\h[^|;]*?(?<=\\s)--\\s+)(\\S+\\h.*)");
+
+  private CommandDoubts() {}
+
+  /** {@code kubectl exec -it} needs no terminal if the command that it runs needs none. */
+  static String withoutTerminal(String command) {
+    Matcher exec = EXEC.matcher(command);
+    return exec.matches() && TerminalCommands.in(exec.group(3)).isEmpty()
+        ? exec.group(1) + exec.group(2) + exec.group(3)
+        : command;
+  }
+
+  /** The reason; empty if there is none. */
+  static Optional<String> about(Draft draft, String command) {
+    String code = ShellCode.code(command);
+    Optional<TerminalCommands.Found> terminal = TerminalCommands.in(command);
+    if (terminal.isPresent()) {
+      String shown = shown(terminal.get().command());
+      return Optional.of(
+          terminal.get().need() == TerminalCommands.Need.ENDLESS
+              ? draft.text("draft.why.endless", shown)
+              : draft.text("draft.why.terminal", shown));
+    }
+    if (ENDLESS.matcher(code).find()) {
+      return Optional.of(draft.text("draft.why.endless", shown(command)));
+    }
+    if (SecretReads.prints(command)) {
+      return Optional.of(draft.text("draft.why.printsSecret"));
+    }
+    if (Certainty.SELECTS.matcher(code).find() || SELECTS_ONCE.matcher(code).find()) {
+      return Optional.of(draft.text("draft.why.selects"));
+    }
+    if (Certainty.leaves(command)
+        || CommandLines.isProse(command)
+        || (ShellNames.readsArguments(command) && ShellNames.function(command).isEmpty())
+        || (!command.startsWith("echo") && INCOMPLETE.matcher(code).find())) {
+      return Optional.of(draft.text("draft.why.unclear"));
+    }
+    return placeholder(command).map(found -> draft.text("draft.why.placeholder", shown(found)));
+  }
+
+  /** Something that a reader may be meant to replace, and for which the run cannot ask. */
+  private static Optional<String> placeholder(String command) {
+    String rest =
+        DraftText.withoutExpressions(CommandValues.marked(command, (_, _) -> DraftText.of("")));
+    String code = new ShellQuoting(rest).code();
+    Stream<MatchResult> capitals =
+        Stream.of(code.split("[|;&\\n]", -1))
+            .filter(part -> !TAKES_CAPITALS.matcher(part.strip()).matches())
+            .flatMap(part -> CAPITALS.matcher(part).results());
+    return Stream.of(
+            UNKNOWN_PLACEHOLDER.matcher(code).results(),
+            Draft.EXAMPLE.matcher(rest).results(),
+            capitals)
+        .flatMap(found -> found)
+        .map(MatchResult::group)
+        .filter(found -> !found.contains("...") || !rest.matches("(?s).*\\b(?:echo|printf)\\h.*"))
+        .findFirst();
+  }
+
+  private static String shown(String command) {
+    return DraftText.line(DraftText.masked(command), 60);
+  }
+}

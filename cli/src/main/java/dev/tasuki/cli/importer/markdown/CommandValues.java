@@ -1,0 +1,120 @@
+package dev.tasuki.cli.importer.markdown;
+
+import static dev.tasuki.cli.importer.draft.DraftStep.map;
+
+import dev.tasuki.cli.importer.draft.Draft;
+import dev.tasuki.cli.importer.draft.DraftParameters;
+import dev.tasuki.cli.importer.draft.DraftScript;
+import dev.tasuki.cli.importer.draft.DraftStep;
+import dev.tasuki.cli.importer.draft.DraftText;
+import dev.tasuki.cli.importer.draft.ShellQuoting;
+import dev.tasuki.cli.importer.shell.PlaceholderSyntax;
+import dev.tasuki.cli.importer.shell.ShellCode;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The values that a responder gives just before a command runs. Often an earlier command has only
+ * then shown them, and one name, such as {@code <id>}, may stand for different things.
+ */
+final class CommandValues {
+  private static final Pattern CONSTANT =
+      Pattern.compile("((?:export\\h+)?(\\w+)=)([\"']?)([\\w./:@,+=-]{1,200})\\3(?:\\h+#.*)?");
+
+  /** No name in Kubernetes has capitals. */
+  private static final Pattern CAPITAL_NAME =
+      Pattern.compile("(?<=[\\h/]|--namespace=)[A-Z][A-Z_-]{2,}(?=\\s|$)");
+
+  private final Draft draft;
+  private final String id;
+  private final Map<String, Object> fields = new LinkedHashMap<>();
+  private final Map<String, String> names = new HashMap<>();
+
+  CommandValues(Draft draft, int line) {
+    this.draft = draft;
+    id = draft.id("values" + line);
+  }
+
+  /**
+   * Replaces the placeholders of a command, or the constant that it assigns, which may be an
+   * example.
+   *
+   * @param value gives the replacement for a name and its default, which may be empty
+   */
+  static String marked(String command, BinaryOperator<String> value) {
+    Matcher constant = CONSTANT.matcher(command);
+    if (constant.matches()) {
+      String given = constant.group(4);
+      boolean example =
+          Draft.EXAMPLE.matcher(given).find() || !DraftText.masked(command).equals(command);
+      return constant.group(1) + value.apply(constant.group(2), example ? "" : given);
+    }
+    ShellQuoting quoting = new ShellQuoting(command);
+    String text =
+        PlaceholderSyntax.IN_SCRIPT
+            .matcher(command)
+            .replaceAll(
+                found ->
+                    Matcher.quoteReplacement(
+                        isPlaceholder(command, quoting, found)
+                            ? value.apply(PlaceholderSyntax.name(found), "")
+                            : found.group()));
+    int own = text.startsWith("kubectl ") ? text.split("\\||\\s--\\s", 2)[0].length() : 0;
+    return ShellCode.replaced(
+            text.substring(0, own), CAPITAL_NAME, found -> value.apply(found.group(), ""))
+        + text.substring(own);
+  }
+
+  private static boolean isPlaceholder(String command, ShellQuoting quoting, MatchResult found) {
+    String name = PlaceholderSyntax.name(found);
+    ShellQuoting.Context context = quoting.at(found.start());
+    boolean markup =
+        command.contains("</" + name + ">")
+            || name.endsWith("/")
+            || PlaceholderSyntax.isOnlyInCode(found);
+    return context != ShellQuoting.Context.COMMENT
+        && !found.group().matches("<<[^>]*>|<<\\w+\\h+>>")
+        && (context == ShellQuoting.Context.CODE || !markup);
+  }
+
+  /** The text that stands for a value. A parameter of the same name supplies its default. */
+  String value(String name, String given) {
+    if (DraftText.namesSecret(name)) {
+      return DraftScript.secret(name);
+    }
+    String field =
+        names.computeIfAbsent(
+            name + "=" + given, _ -> DraftParameters.free(name, "value", fields.keySet()));
+    Map<String, Object> definition = map("type", "string", "description", name);
+    definition.put("default", given);
+    String identity = name.toLowerCase(Locale.ROOT).replaceAll("[-_\\s]", "") + "=" + given;
+    String parameter = draft.parameters().declare(identity, name, definition);
+    fields.put(field, map("type", "string", "description", name, "min", 1, "default", parameter));
+    return DraftText.of("steps." + id + "." + field);
+  }
+
+  /** The same text for the steps after this command's group, which may have been skipped. */
+  String later(String text) {
+    return text.replaceAll(
+        "(steps\\." + id + "\\.\\w+)" + DraftText.CLOSE, "$1.value()" + DraftText.CLOSE);
+  }
+
+  /** The form, if there is anything to ask. */
+  List<DraftStep> form(String command) {
+    if (fields.isEmpty()) {
+      return List.of();
+    }
+    String text = draft.text("draft.ask.values", DraftText.line(DraftText.masked(command), 300));
+    return List.of(
+        new DraftStep()
+            .set("id", id)
+            .set("ask", map("text", text, "who", List.of(draft.owner()), "fields", fields)));
+  }
+}

@@ -1,0 +1,45 @@
+package dev.tasuki.cli.importer.markdown;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A piece of a document. Every line that is not blank belongs to exactly one. */
+public sealed interface Part {
+  /** Where it begins, from 1. */
+  int line();
+
+  /** Text for a person as it is written, which may be a block of data or of sample output. */
+  record Prose(int line, String text) implements Part {}
+
+  /** Front matter or an HTML comment, which a reader of the rendered page does not see. */
+  record Hidden(int line) implements Part {}
+
+  /**
+   * A block that somebody may be meant to run.
+   *
+   * @param language empty for a shell
+   */
+  record Code(int line, String language, List<String> lines) implements Part {}
+
+  /**
+   * A heading or a tab with everything under it, or the whole file at line 0.
+   *
+   * @param depth the level of a heading; deeper than any heading for a tab
+   */
+  record Section(int line, int depth, String title, List<Part> parts) implements Part {
+    static final int TAB = 7;
+
+    public List<Section> sections() {
+      return parts.stream().filter(Section.class::isInstance).map(Section.class::cast).toList();
+    }
+
+    /** This section and all inside it, in the order of the document. */
+    public Stream<Section> all() {
+      return Stream.concat(Stream.of(this), sections().stream().flatMap(Section::all));
+    }
+
+    boolean isTab() {
+      return depth >= TAB;
+    }
+  }
+}

@@ -1,0 +1,132 @@
+package dev.tasuki.cli.importer.markdown;
+
+import dev.tasuki.cli.importer.shell.ShellNames;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * The lines by which earlier scripts set up their shell. A later script repeats those that it
+ * needs, and is offered only if the steps that they come from have run.
+ */
+final class ShellHistory {
+  private static final String FOLDER = "PWD";
+  private static final Pattern LOADS = Pattern.compile("(?s)(?:source|\\.)\\h.*");
+  private static final Pattern OPTION =
+      Pattern.compile("(?:set\\h+[-+]a|umask\\h+\\d+|unset\\h[\\w\\h]+|deactivate)\\h*(?:#.*)?");
+  private static final Pattern COMPUTED = Pattern.compile("\\$\\(|`|\\$\\{?(?:RANDOM|[$?!])");
+  private static final Pattern ASSIGNS =
+      Pattern.compile("(?:export\\h+)?(?:\\w+=[^\\s;&|]*+\\h*+)++|export(?:\\h+\\w+)++\\h*");
+
+  private final List<Line> lines = new ArrayList<>();
+  private final Set<String> exported = new HashSet<>();
+
+  /**
+   * A line to repeat.
+   *
+   * @param sets the variables, the function or the folder that it sets; empty if it is not known
+   * @param step the script that has to have run
+   */
+  record Line(String text, Set<String> sets, String step) {}
+
+  /** Keeps a command that only sets up the shell, and gives the same result each time. */
+  boolean keep(String command, String step) {
+    String code = ShellNames.outer(command).strip();
+    Optional<String> function = ShellNames.function(command).filter(_ -> code.endsWith("}"));
+    if (function.isPresent()) {
+      return lines.add(new Line(command, Set.of(function.get()), step));
+    }
+    if (COMPUTED.matcher(command).find() || code.matches("(?s).*[\\n;&|].*")) {
+      return false;
+    }
+    if (ASSIGNS.matcher(code).matches()) {
+      exported.addAll(ShellNames.exportedBy(command));
+      return lines.add(new Line(command, ShellNames.setBy(command), step));
+    }
+    if (code.matches("cd(?:\\h+(?!-).*)?")) {
+      return lines.add(new Line(command, Set.of(FOLDER), step));
+    }
+    return (LOADS.matcher(code).matches() || OPTION.matcher(code).matches())
+        && lines.add(new Line(command, Set.of(), step));
+  }
+
+  /** Keeps a variable whose value a script has computed. */
+  void keep(String name, String value, boolean export, String step) {
+    if (export) {
+      exported.add(name);
+    }
+    lines.add(new Line(name + "=" + value, Set.of(name), step));
+  }
+
+  /** A person has given these variables other values. */
+  void forget(Set<String> names) {
+    lines.add(new Line("", names, ""));
+  }
+
+  boolean knows(String name) {
+    return lines.reversed().stream()
+        .filter(line -> line.sets().contains(name))
+        .findFirst()
+        .filter(line -> !line.text().isEmpty())
+        .isPresent();
+  }
+
+  boolean exports(String name) {
+    return exported.contains(name);
+  }
+
+  /** Whether a file has been read that may have set any variable. */
+  boolean hasLoadedFile() {
+    return lines.stream()
+        .anyMatch(
+            line -> LOADS.matcher(line.text()).matches() && !line.text().endsWith("activate"));
+  }
+
+  /** The lines that a script needs, in their order. */
+  List<Line> neededBy(String script) {
+    Set<String> wanted = words(script);
+    wanted.addAll(exported);
+    wanted.add(FOLDER);
+    boolean all = lines.stream().anyMatch(line -> line.sets().isEmpty() && !line.text().isEmpty());
+    List<Line> needed = new ArrayList<>();
+    // A function reads its variables when it is called, and so needs later lines too.
+    for (Line line : lines.reversed()) {
+      if (ShellNames.function(line.text()).filter(wanted::contains).isPresent()) {
+        wanted.addAll(words(line.text()));
+      }
+    }
+    for (Line line : lines.reversed()) {
+      if (wanted.removeAll(line.sets()) || all) {
+        wanted.addAll(ShellNames.readBy(line.text()));
+        if (line.text().matches("cd\\h+[^/~].*")) {
+          wanted.add(FOLDER);
+        } else if (line.text().startsWith("export") && !line.text().contains("=")) {
+          wanted.addAll(line.sets());
+        }
+        needed.addFirst(line);
+      }
+    }
+    needed.removeIf(line -> line.text().isEmpty());
+    return needed;
+  }
+
+  /** The line that exports what these lines only assign, although it was exported before. */
+  Optional<String> exportFor(List<Line> needed) {
+    return needed.stream()
+        .filter(line -> !line.text().startsWith("export"))
+        .flatMap(line -> line.sets().stream().sorted())
+        .filter(exported::contains)
+        .distinct()
+        .reduce((one, other) -> one + " " + other)
+        .map(names -> "export " + names);
+  }
+
+  private static Set<String> words(String script) {
+    Set<String> words = new HashSet<>(ShellNames.readBy(script));
+    words.addAll(List.of(script.split("[^\\w-]+", -1)));
+    return words;
+  }
+}
