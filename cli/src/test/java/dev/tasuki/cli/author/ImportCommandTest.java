@@ -8,6 +8,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -86,7 +87,12 @@ class ImportCommandTest {
       delimiter = '|',
       textBlock =
           """
-          a.md   | Only words.                                  | no commands and no steps
+          a.md   | <!-- nothing -->                             | no commands and no steps
+          a.yml  | "- hosts: all~  tasks: []"                   | its format is Ansible
+          a.rst  | Restart                                      | its format is reStructuredText
+          a.txt  | "= Restart~~[source,sh]"                     | its format is AsciiDoc
+          a.md   | "h1. Restart~{code}"                         | its format is Confluence
+          a      | <!DOCTYPE html>                              | its format is HTML
           a.json | {"schemaVersion": "2.2", "mainSteps": []}    | its schemaVersion is "2.2"
           a.json | {"schemaVersion": "0.3",                     | line 1:
           a.yaml | [1, 2]                                       | expected an Automation document
@@ -129,5 +135,46 @@ class ImportCommandTest {
     CommandRun.of(
         Map.of(), "import", file.toString(), "--owner=platform-sre", "--folder=" + folder);
     assertThat(folder.resolve("restart.yaml")).content().contains(blocks.get(1));
+  }
+
+  private Path environments() throws IOException {
+    return Files.writeString(
+        folder.resolve("index.md"),
+        "# Reset\n## Prepare\n`make a`\n\n`make b`\n## Staging\n`make c`\n## Production\n`make d`\n## Restore\n`make e`\n## History\nOld.\n");
+  }
+
+  @Test
+  void theAuthorSaysWhatTheSectionsAreByOptionsOrInATerminal() throws IOException {
+    assertThat(
+            run(
+                    environments(),
+                    "--sequence=prepare",
+                    "--choice=Staging",
+                    "--choice=8",
+                    "--separate=Restore",
+                    "--omit=History")
+                .out)
+        .contains("Left out: Line 12, the section \"History\"", "\"Restore\", which has a draft");
+    assertThat(draft())
+        .containsSubsequence("make b", "option == '1'", "make c", "option == '2'", "make d")
+        .doesNotContain("needed", "make e", "Old.");
+    assertThat(folder.resolve("draft-restore.yaml")).content().contains("make a", "make e");
+
+    Path typed = folder.resolve("typed");
+    CommandRun.answering(
+        List.of("2", "9", "3", "3", "4", "5"),
+        Map.of(),
+        "import",
+        environments().toString(),
+        "--id=draft",
+        "--folder=" + typed);
+    assertThat(typed.resolve("draft.yaml")).hasContent(draft());
+  }
+
+  @Test
+  void withoutTheAuthorsWordTheRunAsksBeforeASection() throws IOException {
+    assertThat(run(environments(), "--omit=Nowhere").err).contains("no section \"Nowhere\"");
+    assertThat(run(environments()).code).isZero();
+    assertThat(draft()).containsSubsequence("when: steps.section2.needed", "make a");
   }
 }

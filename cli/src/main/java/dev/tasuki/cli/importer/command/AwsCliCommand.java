@@ -1,6 +1,5 @@
 package dev.tasuki.cli.importer.command;
 
-
 import dev.tasuki.catalogue.aws.operation.AwsOperation;
 import dev.tasuki.catalogue.aws.operation.AwsService;
 import dev.tasuki.catalogue.aws.operation.AwsServices;

@@ -286,6 +286,8 @@ public final class Draft {
     return new DraftStep().set("id", id(id)).set("ask", ask);
   }
 
-/** Returns a reference to a form field of a manual task. */
-public static String field(DraftStep task, String name) { return DraftText.of("steps." + task.id() + ".fields." + name); }
+  /** Returns a reference to a form field of a manual task. */
+  public static String field(DraftStep task, String name) {
+    return DraftText.of("steps." + task.id() + ".fields." + name);
+  }
 }

@@ -37,6 +37,11 @@ public final class WrittenDraft {
     boolean cluster = !onCluster().isEmpty();
     String target = cluster ? "cluster" : inAccount().isEmpty() ? "none" : "account";
     markUnverified();
+    if (draft.head().needsReview()) {
+      // Many scripts may repeat one line, such as that of a credential, which needs one TODO.
+      Set<String> said = new HashSet<>();
+      all.forEach(step -> step.decisions.removeIf(one -> !said.add(one)));
+    }
     if (draft.objections.waitMissing && all.stream().anyMatch(WrittenDraft::disrupts)) {
       steps.add(
           draft

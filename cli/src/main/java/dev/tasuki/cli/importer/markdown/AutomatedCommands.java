@@ -21,6 +21,8 @@ final class AutomatedCommands {
   private static final Pattern OF_THE_MACHINE =
       Pattern.compile(
           "HOME|PATH|USER|PWD|SHELL|HOSTNAME|RANDOM|TMPDIR|E?UID|IFS|SECONDS|LANG|PIPESTATUS|BASH\\w*|_");
+  private static final Pattern COMPOUND =
+      Pattern.compile("\\n|\\b(?:if|for|while|until|case)\\h|\\{\\h");
   private static final Pattern CUTS_PIPE =
       Pattern.compile("\\|\\h*(?:head|grep\\h+-\\w*[qm])\\b|\\byes\\h*\\|");
 
@@ -53,16 +55,20 @@ final class AutomatedCommands {
     this.history = history;
     values = new CommandValues(draft, line);
     script = new DraftScript(draft, "run" + line);
-    setUp = history.neededBy(origin.written());
+    setUp = history.neededBy(commands);
     List<String> head = new ArrayList<>(setUp.stream().map(ShellHistory.Line::text).toList());
     history.exportFor(setUp).ifPresent(head::add);
     boolean program = origin.written().startsWith("#!");
     for (String command : commands) {
       String filled = CommandValues.marked(command, values::value);
-      supplyVariables(filled);
-      body.add(filled);
-      if (!program) {
-        ShellWords.pipelines(filled).forEach(one -> remember(one, certainty, line));
+      // On lines of their own, each command ends the script if it fails, which "a && b" does not.
+      boolean simple = !program && !COMPOUND.matcher(ShellNames.outer(filled)).find();
+      for (String one : simple ? ShellWords.pipelines(filled) : List.of(filled)) {
+        supplyVariables(one);
+        body.add(one);
+        if (!program) {
+          remember(one, certainty, line);
+        }
       }
     }
     String text = String.join("\n", body);
@@ -77,12 +83,18 @@ final class AutomatedCommands {
     }
     if (!program && !text.contains("$?")) {
       head.addFirst(CUTS_PIPE.matcher(text).find() ? "set -e" : "set -eo pipefail");
+    } else if (!head.isEmpty()) {
+      head.addFirst("set -e");
+      head.add("set +e");
     }
     head.add(text);
-    computed.stream()
-        .filter(
-            name -> history.exports(name) || reads(document, name) > reads(origin.written(), name))
-        .forEach(name -> head.add(output(name, text)));
+    for (String name : computed) {
+      if (history.isRead(name) || reads(document, name) > reads(origin.written(), name)) {
+        head.add(output(name, text));
+      } else {
+        history.drop(name, script.id());
+      }
+    }
     DraftStep step = script.shell("bash", String.join("\n", head));
     steps.addAll(draft.actions(filled.numbered(-origin.number()), List.of(step)));
   }
@@ -104,6 +116,10 @@ final class AutomatedCommands {
                 : name + "=" + values.value(name, "");
         if (!body.contains(line)) {
           body.add(line);
+        }
+        if (new ShellHistory().keep(command, script.id())) {
+          // Later scripts repeat the command, and so need the value too.
+          history.keep(values.later(line), script.id());
         }
       }
     }

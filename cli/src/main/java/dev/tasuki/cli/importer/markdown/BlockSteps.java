@@ -6,6 +6,7 @@ import dev.tasuki.cli.importer.draft.DraftScript;
 import dev.tasuki.cli.importer.draft.DraftStep;
 import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import dev.tasuki.cli.importer.shell.CommandLines;
 import dev.tasuki.cli.importer.shell.DependentStatements;
 import dev.tasuki.cli.importer.shell.ShellNames;
 import dev.tasuki.cli.importer.shell.ShellStatement;
@@ -58,24 +59,28 @@ final class BlockSteps {
       Unit all =
           new Unit(0, Optional.of(draft.text("draft.why.language", code.language())), List.of());
       add(steps, code, all, lines.size(), around);
+      certainty.read(code.line(), String.join("\n", lines));
       return;
     }
     List<ShellStatement> statements = DependentStatements.joined(ShellStatement.split(lines));
     ShellStatement.foreignPrompt(lines).ifPresent(prompt -> certainty.prompt(code.line(), prompt));
+    boolean prompted = lines.stream().anyMatch(ShellStatement::hasPrompt);
     // Without prompts, a line that looks like output may be a command of an unknown program.
     boolean mixed =
-        lines.stream().noneMatch(ShellStatement::hasPrompt)
-            && statements.stream().anyMatch(one -> one.kind() == Kind.OUTPUT);
+        statements.stream()
+            .anyMatch(
+                one ->
+                    one.kind() == Kind.OUTPUT && (!prompted || CommandLines.isCommand(one.text())));
     Unit unit = new Unit(0, Optional.of(draft.text("draft.why.mixed")), new ArrayList<>());
     int comment = -1;
     boolean remarked = false;
     for (ShellStatement statement : statements) {
       int line = code.line() + statement.line();
       if (statement.kind() == Kind.COMMENT) {
-        certainty.read(line, statement.text());
+        certainty.read(line, "# " + statement.text());
         comment = comment < 0 ? statement.line() : comment;
       } else if (statement.kind() != Kind.OUTPUT) {
-        certainty.read(line, statement.comment());
+        certainty.read(line, "# " + statement.comment());
         String command = CommandDoubts.withoutTerminal(statement.text());
         int from = comment < 0 ? statement.line() : comment;
         boolean remark = statement.kind() == Kind.COMMAND && !statement.comment().isEmpty();
@@ -127,7 +132,10 @@ final class BlockSteps {
     String written = String.join("\n", code.lines().subList(unit.from(), to)).strip();
     String commands = String.join("\n", unit.commands());
     String place = draft.text("draft.place.line", String.valueOf(line));
-    String title = DraftText.line(DraftText.masked(commands.isEmpty() ? written : commands), 70);
+    String title =
+        DraftText.line(
+            DraftText.masked(commands.isEmpty() ? written : String.join("; ", unit.commands())),
+            70);
     DraftOrigin origin = new DraftOrigin(draft.nextOrigin(), place, title, commands, commands);
     List<String> text =
         new ArrayList<>(

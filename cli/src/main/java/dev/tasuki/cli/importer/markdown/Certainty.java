@@ -2,6 +2,7 @@ package dev.tasuki.cli.importer.markdown;
 
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftText;
+import dev.tasuki.cli.importer.shell.CommandLines;
 import dev.tasuki.cli.importer.shell.ShellCode;
 import dev.tasuki.cli.importer.shell.ShellNames;
 import dev.tasuki.cli.importer.shell.TerminalCommands;
@@ -57,7 +58,9 @@ final class Certainty {
     ENVIRONMENT,
     /** Matters only to commands that work on the machine itself, unlike kubectl. Likewise next. */
     HOST,
-    FOLDER
+    FOLDER,
+    /** Documents often leave out the {@code cd} after {@code git clone}. */
+    CLONE
   }
 
   private record Cause(int line, String words) {}
@@ -81,6 +84,11 @@ final class Certainty {
         .results()
         .map(found -> found.group(1))
         .filter(code -> code.contains(" "))
+        .forEach(code -> byHand(line, code));
+    prose
+        .lines()
+        .map(one -> one.replaceFirst("^\\h*(?:[-*+$]|\\d+\\.)?\\h*", ""))
+        .filter(CommandLines::isCommand)
         .forEach(code -> byHand(line, code));
   }
 
@@ -108,6 +116,9 @@ final class Certainty {
   /** Takes a command whose effect on the shell later scripts cannot repeat. */
   void notCarried(int line, String command) {
     String code = ShellNames.outer(command);
+    if (code.matches("(?s)git\\h+clone\\h.*")) {
+      lose(Loss.CLONE, line, command);
+    }
     if (MOVES.matcher(code).find()) {
       lose(Loss.FOLDER, line, command);
     }
@@ -133,6 +144,9 @@ final class Certainty {
     boolean files =
         command.matches(
             "(?s).*(?:\\h(?:-f|--filename|--values|-k|cp|sync)\\b|[\\h=]\\.|file://|\\h[<>]\\h).*");
+    if (MOVES.matcher(ShellNames.outer(command)).find()) {
+      lost.remove(Loss.CLONE);
+    }
     if (command.matches("cd\\h+[/~][^;|]*") && lost.keySet().equals(Set.of(Loss.FOLDER))) {
       lost.clear();
     }
@@ -142,6 +156,7 @@ final class Certainty {
             case MACHINE -> "draft.why.machine";
             case ENVIRONMENT -> "draft.why.environment";
             case HOST -> remote && !files ? "" : "draft.why.machine";
+            case CLONE -> command.matches("(?s)git\\h+(?!clone|-C).*") ? "draft.why.folder" : "";
             case FOLDER -> remote && !files ? "" : "draft.why.folder";
           };
       if (!key.isEmpty()) {

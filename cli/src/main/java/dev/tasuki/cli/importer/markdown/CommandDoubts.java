@@ -24,10 +24,11 @@ final class CommandDoubts {
 
   private static final Pattern UNKNOWN_PLACEHOLDER =
       Pattern.compile(
-          "(?<=\\h)\\[\\p{L}[\\p{L}\\w\\h-]{3,}]|\\{\\{\\h*(?!end|else|range|json|if|index)\\p{L}[^{}]*}}|/path/to/|\\$\\{\\{");
+          "(?<=[\\h=/-])\\[-?\\p{L}[\\p{L}\\w\\h-]{3,}]|YYYYMM|\\{\\{\\h*(?!end|else|range|json|if|index)\\p{L}[^{}]*}}|/path/to/|\\$\\{\\{");
   private static final Pattern CAPITALS =
       Pattern.compile(
-          "(?<!-X\\h|-s\\h|--request\\h|<<\\h|-e\\h)(?<=[\\h=/@:])[A-Z][A-Z_-]{2,}[A-Z0-9](?=[\\s/@:]|$)");
+          "(?<!-X\\h|-s\\h|--request\\h|<<\\h|-e\\h)(?<=[\\h=/@:])[A-Z][A-Z_-]{2,}[A-Z0-9](?=[\\s/@:]|$)"
+              + "|[\\p{IsHan}\\p{IsKatakana}]+");
   private static final Pattern TAKES_CAPITALS =
       Pattern.compile(
           "(?:sudo\\h+)?(?:e?grep|echo|export|unset|printenv|for|git|iptables|redis-cli|dig)\\h.*");
@@ -95,6 +96,7 @@ final class CommandDoubts {
             capitals)
         .flatMap(found -> found)
         .map(MatchResult::group)
+        .filter(found -> !found.matches("examples?|.*\\.example(?!\\.(?:com|org|net))(?:\\.\\w+)?"))
         .filter(found -> !found.contains("...") || !rest.matches("(?s).*\\b(?:echo|printf)\\h.*"))
         .findFirst();
   }

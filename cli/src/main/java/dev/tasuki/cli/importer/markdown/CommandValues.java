@@ -30,7 +30,7 @@ final class CommandValues {
 
   /** No name in Kubernetes has capitals. */
   private static final Pattern CAPITAL_NAME =
-      Pattern.compile("(?<=[\\h/]|--namespace=)[A-Z][A-Z_-]{2,}(?=\\s|$)");
+      Pattern.compile("(?<=[\\h/]|--namespace=)[A-Z][A-Z_-]*[A-Z](?=[\\s)]|$|-[a-z])");
 
   private final Draft draft;
   private final String id;
@@ -66,7 +66,10 @@ final class CommandValues {
                         isPlaceholder(command, quoting, found)
                             ? value.apply(PlaceholderSyntax.name(found), "")
                             : found.group()));
-    int own = text.startsWith("kubectl ") ? text.split("\\||\\s--\\s", 2)[0].length() : 0;
+    int own =
+        text.matches("(?s)(?:\\w+=\\$\\()?kubectl\\h.*")
+            ? text.split("\\||\\s--\\s", 2)[0].length()
+            : 0;
     return ShellCode.replaced(
             text.substring(0, own), CAPITAL_NAME, found -> value.apply(found.group(), ""))
         + text.substring(own);

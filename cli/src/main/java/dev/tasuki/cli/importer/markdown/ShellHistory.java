@@ -63,7 +63,7 @@ final class ShellHistory {
 
   /** A person has given these variables other values. */
   void forget(Set<String> names) {
-    lines.add(new Line("", names, ""));
+    names.forEach(name -> lines.add(new Line("", Set.of(name), "")));
   }
 
   boolean knows(String name) {
@@ -72,6 +72,19 @@ final class ShellHistory {
         .findFirst()
         .filter(line -> !line.text().isEmpty())
         .isPresent();
+  }
+
+  /** Whether a program or a kept line may read the variable. */
+  boolean isRead(String name) {
+    return exports(name)
+        || lines.stream()
+            .anyMatch(
+                line -> line.sets().isEmpty() || ShellNames.readBy(line.text()).contains(name));
+  }
+
+  /** Removes a value that a script has computed only for itself. */
+  void drop(String name, String step) {
+    lines.removeIf(line -> line.step().equals(step) && line.sets().equals(Set.of(name)));
   }
 
   boolean exports(String name) {
@@ -86,11 +99,17 @@ final class ShellHistory {
   }
 
   /** The lines that a script needs, in their order. */
-  List<Line> neededBy(String script) {
-    Set<String> wanted = words(script);
+  List<Line> neededBy(List<String> commands) {
+    Set<String> wanted = new HashSet<>();
+    for (String command : commands.reversed()) {
+      if (ASSIGNS.matcher(ShellNames.outer(command).strip()).matches() && command.contains("=")) {
+        wanted.removeAll(ShellNames.setBy(command));
+      }
+      wanted.addAll(words(command));
+    }
     wanted.addAll(exported);
     wanted.add(FOLDER);
-    boolean all = lines.stream().anyMatch(line -> line.sets().isEmpty() && !line.text().isEmpty());
+    boolean all = lines.stream().anyMatch(line -> line.sets().isEmpty());
     List<Line> needed = new ArrayList<>();
     // A function reads its variables when it is called, and so needs later lines too.
     for (Line line : lines.reversed()) {
@@ -126,7 +145,7 @@ final class ShellHistory {
 
   private static Set<String> words(String script) {
     Set<String> words = new HashSet<>(ShellNames.readBy(script));
-    words.addAll(List.of(script.split("[^\\w-]+", -1)));
+    words.addAll(List.of(script.replaceAll("\\w+=", "").split("[^\\w-]+", -1)));
     return words;
   }
 }
