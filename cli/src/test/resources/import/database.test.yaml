@@ -1,16 +1,14 @@
 test: database
 cases:
-  - name: the variables of the document reach the calls, and its rollback is left out
-    params: { accountProd: prod, namespace: shop }
-    answers: { aws.call: {}, rolledOut: { done: true } }
+  - name: the commands for another machine are tasks, and the rollback is skipped
     people:
-      - { at: byHand, by: hanako, approve: true }
-      - { at: byHand, by: jiro, answer: {} }
-      - { at: rebootDbInstance, by: hanako, approve: true }
-      - { at: restart, by: hanako, approve: true }
-      - { at: section, by: jiro, answer: { needed: false } }
-    expect:
-      outcome: done
-      inputs:
-        rebootDbInstance: { region: ap-northeast-1, params: { dbInstanceIdentifier: orders, forceFailover: false } }
-        restart: { namespace: shop, name: api }
+      - { at: line3, by: jiro, answer: { next: done } }
+      - { at: line8, by: jiro, answer: { next: skip } }
+      - { at: section14, by: jiro, answer: { needed: true } }
+      - { at: line21, by: jiro, answer: { next: skip } }
+      - { at: line30, by: jiro, answer: { next: manual } }
+      - { at: byHand3, by: hanako, approve: true }
+      - { at: byHand3, by: jiro, answer: {} }
+      - { at: line36, by: jiro, answer: { next: done } }
+      - { at: line43, by: jiro, answer: { next: skip } }
+    expect: { outcome: done, ran: [byHand3] }

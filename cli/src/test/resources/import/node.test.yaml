@@ -1,33 +1,30 @@
 test: node
 cases:
-  - name: every line runs in its order, and the instance that was looked up is rebooted
-    params: { nodeName: n1, replicas: 3 }
+  - name: only what a responder chooses runs, and it gets the value that an earlier script found
     answers:
-      kubernetes.list: {}
-      drain: {}
-      drained: { unschedulable: true }
-      describeInstances: { reservations: [{ instances: [{ instanceId: i-0123456789abcdef0 }] }] }
-      waitForNode: { uid: u1 }
-      podBefore: { uid: u2 }
-      gone: {}
-      script: {}
-      rolledOut: { done: true }
+      run32: { outputs: { var_INSTANCE: i-1 } }
+      run36: {}
     people:
-      - { at: byHand, by: hanako, approve: true }
-      - { at: byHand, by: jiro, answer: {} }
-      - { at: drainAll, by: hanako, approve: true }
-      - { at: script, by: hanako, approve: true }
-      - { at: rebootInstances, by: hanako, approve: true }
-      - { at: uncordon, by: hanako, approve: true }
-      - { at: section, by: jiro, answer: { needed: true } }
-      - { at: forceDeletePod, by: hanako, approve: true }
-      - { at: forceDeletePod, by: taro, approve: true }
-      - { at: scale, by: hanako, approve: true }
+      - { at: line7, by: jiro, answer: { next: done } }
+      - { at: section9, by: jiro, answer: { needed: true } }
+      - { at: line14, by: jiro, answer: { next: skip } }
+      - { at: line24, by: jiro, answer: { next: done } }
+      - { at: line32, by: jiro, answer: { next: run } }
+      - { at: values32, by: jiro, answer: { nodeName: n1 } }
+      - { at: run32, by: hanako, approve: true }
+      - { at: line36, by: jiro, answer: { next: run } }
+      - { at: run36, by: hanako, approve: true }
+      - { at: line37, by: jiro, answer: { next: skip } }
+      - { at: line42, by: jiro, answer: { next: skip } }
+      - { at: line47, by: jiro, answer: { next: skip } }
     expect:
       outcome: done
-      ran: [byHand, cordon, drain, script, rebootInstances, uncordon, forceDeletePod, scale]
+      ran: [run32, run36]
       inputs:
-        drain: { node: n1, deleteEmptyDir: true }
-        rebootInstances: { params: { instanceIds: [i-0123456789abcdef0] } }
-        forceDeletePod: { pod: postgres-0, uid: u2 }
-        scale: { name: postgres, replicas: 3 }
+        run36: { env: { VAR_INSTANCE: i-1 } }
+  - name: a responder stops the run before any change
+    people:
+      - { at: line7, by: jiro, answer: { next: done } }
+      - { at: section9, by: jiro, answer: { needed: true } }
+      - { at: line14, by: jiro, answer: { next: stop } }
+    expect: { outcome: handed-over, ran: [] }

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** Finds the typed actions for a command that stands alone, without a document around it. */
 public final class SingleCommand {
   private static final Pattern PLAIN_EXPRESSION =
-      Pattern.compile(DraftText.OPEN + "[\\w.]+" + DraftText.CLOSE);
+      Pattern.compile(DraftText.OPEN + "[\\w.()]+" + DraftText.CLOSE);
 
   /** Nothing in it is a variable of the shell, a placeholder, a pipe or a second command. */
   private static final Pattern PLAIN_COMMAND =

@@ -18,6 +18,4 @@ public final class CheckerObjections {
 
   /** Parameter → why its pattern is left out, which is tried first. */
   final Map<String, String> withoutPattern = new HashMap<>();
-
-  boolean waitMissing;
 }

@@ -170,21 +170,18 @@ public final class Draft {
     }
     if (facts.risk().atLeast(Risk.IRREVERSIBLE)
         && steps.stream().noneMatch(step -> step.keys.containsKey("evidence"))) {
-      DraftStep read = fake(change.id() + "-evidence", false);
+      // The checker needs a read here, and the file names none. This one works anywhere.
+      DraftStep read =
+          DraftStep.action(
+              id(change.id() + "-evidence"),
+              "aws.call",
+              map("service", "sts", "operation", "GetCallerIdentity"));
       read.set("evidence", text("draft.evidence.caller")).decide(text("draft.todo.evidence"));
       if (change.keys.containsKey("target")) {
         read.set("target", change.keys.get("target"));
       }
       steps.addFirst(read);
     }
-  }
-
-  /** A read that works anywhere, where the checker needs one and the file names none. */
-  DraftStep fake(String id, boolean onCluster) {
-    return onCluster
-        ? DraftStep.action(id(id), "kubernetes.health", map("endpoint", "readyz"))
-        : DraftStep.action(
-            id(id), "aws.call", map("service", "sts", "operation", "GetCallerIdentity"));
   }
 
   /**
@@ -235,7 +232,7 @@ public final class Draft {
     for (int limit = endOfPage(text, 0); limit < text.length(); limit = endOfPage(text, at)) {
       int end = text.lastIndexOf('\n', limit);
       if (end <= at) {
-        end = limit;
+        end = text.lastIndexOf(' ', limit) > at ? text.lastIndexOf(' ', limit) : limit;
         int open = text.lastIndexOf(DraftText.OPEN, end);
         if (open > at && text.indexOf(DraftText.CLOSE, open) >= end) {
           end = open;

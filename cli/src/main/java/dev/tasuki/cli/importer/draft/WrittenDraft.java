@@ -1,7 +1,8 @@
 package dev.tasuki.cli.importer.draft;
 
+import static dev.tasuki.cli.importer.draft.DraftStep.map;
+
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.problem.Problem;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,16 +43,10 @@ public final class WrittenDraft {
       Set<String> said = new HashSet<>();
       all.forEach(step -> step.decisions.removeIf(one -> !said.add(one)));
     }
-    if (draft.objections.waitMissing && all.stream().anyMatch(WrittenDraft::disrupts)) {
-      steps.add(
-          draft
-              .fake("effect", cluster)
-              .until("true", "1m")
-              .decide(draft.text("draft.todo.standIn")));
-      steps.add(draft.ask("confirm", draft.text("draft.ask.effect"), Map.of()));
-    }
     yaml.comment("", draft.text("draft.head", DraftText.line(source, 200)));
-    yaml.decision("", draft.text("draft.todo.top", draft.owner()));
+    if (!draft.head().needsReview()) {
+      yaml.decision("", draft.text("draft.todo.top", draft.owner()));
+    }
     body.decisions().forEach(one -> yaml.decision("", one));
     onlyTarget(cluster ? onCluster() : inAccount()).ifPresent(one -> yaml.decision("", one));
     if (scripts() > 0) {
@@ -70,12 +65,16 @@ public final class WrittenDraft {
       yaml.entry("", "draft", true);
     }
     yaml.entry("", "title", body.title().isBlank() ? id : prose(body.title(), 100));
-    yaml.entry("", "category", "imported");
+
+    if (!draft.head().needsReview()) {
+      yaml.entry("", "category", "imported");
+    }
     yaml.entry("", "owner", draft.owner());
     if (!body.summary().isBlank()) {
       yaml.entry("", "summary", prose(body.summary(), 500));
     }
     draft.head().write(yaml, draft, id, target);
+    // Only a disruptive step gets the id as its lock by default.
     if (all.stream().anyMatch(step -> step.keys.containsKey("gate"))) {
       yaml.entry("", "lock", id);
     }
@@ -120,13 +119,19 @@ public final class WrittenDraft {
     Optional<DraftStep> open = Optional.empty();
     for (DraftStep step : all) {
       if (step.changes()) {
-        open.ifPresent(change -> change.decide(draft.text("draft.todo.verify")));
+        open.ifPresent(change -> waive(change));
         open = Optional.of(step).filter(WrittenDraft::disrupts);
       } else if (step.waits()) {
         open = Optional.empty();
       }
     }
-    open.ifPresent(change -> change.decide(draft.text("draft.todo.verify")));
+    open.ifPresent(change -> waive(change));
+  }
+
+  private void waive(DraftStep change) {
+    change
+        .set("verify", map("none", draft.text("draft.verify.open")))
+        .decide(draft.text("draft.todo.verify"));
   }
 
   /** If all work on one named cluster or account, that is the run's target, and no parameter. */
@@ -220,11 +225,7 @@ public final class WrittenDraft {
   /** Notes an error of this text for the next draft; false if that would come out the same. */
   public boolean learn(Problem error) {
     CheckerObjections objections = draft.objections;
-    if (error.code() == RunbookError.VERIFY_MISSING) {
-      boolean news = !objections.waitMissing;
-      objections.waitMissing = true;
-      return news;
-    }
+
     String why = error.text().in(draft.language());
     Optional<DraftStep> step = yaml.stepAt(error.place().line());
     if (step.isEmpty()) {

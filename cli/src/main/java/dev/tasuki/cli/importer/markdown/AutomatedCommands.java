@@ -119,14 +119,14 @@ final class AutomatedCommands {
         }
         if (new ShellHistory().keep(command, script.id())) {
           // Later scripts repeat the command, and so need the value too.
-          history.keep(values.later(line), script.id());
+          history.keep(line, script.id());
         }
       }
     }
   }
 
   private void remember(String command, Certainty certainty, int line) {
-    if (history.keep(values.later(command), script.id())) {
+    if (history.keep(command, script.id())) {
       return;
     }
     boolean assignment = command.matches("(?s)export\\h+\\w+=.*");

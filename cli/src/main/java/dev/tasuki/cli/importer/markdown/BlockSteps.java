@@ -203,7 +203,9 @@ final class BlockSteps {
               text.add(
                   "  "
                       + DraftText.readable(line.text())
-                          .replaceAll("<steps\\.[\\w.]*?(\\w+)\\.value\\(\\)>", "<$1>")));
+                          .replaceAll(
+                              "<steps\\.[\\w.]*?(?:var_)?(\\w+)\\.(?:value|orValue)\\([\\w.]*\\)>",
+                              "<$1>")));
     }
     text.add(draft.text("draft.ask.command"));
     return String.join("\n", text);

@@ -12,9 +12,11 @@ import dev.tasuki.cli.importer.shell.PlaceholderSyntax;
 import dev.tasuki.cli.importer.shell.ShellCode;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -35,6 +37,7 @@ final class CommandValues {
   private final Draft draft;
   private final String id;
   private final Map<String, Object> fields = new LinkedHashMap<>();
+  private final Set<String> unchanged = new LinkedHashSet<>();
   private final Map<String, String> names = new HashMap<>();
 
   CommandValues(Draft draft, int line) {
@@ -87,7 +90,7 @@ final class CommandValues {
         && (context == ShellQuoting.Context.CODE || !markup);
   }
 
-  /** The text that stands for a value. A parameter of the same name supplies its default. */
+  /** The text that stands for a value. It is asked for, unless the run was started with it. */
   String value(String name, String given) {
     if (DraftText.namesSecret(name)) {
       return DraftScript.secret(name);
@@ -99,14 +102,10 @@ final class CommandValues {
     definition.put("default", given);
     String identity = name.toLowerCase(Locale.ROOT).replaceAll("[-_\\s]", "") + "=" + given;
     String parameter = draft.parameters().declare(identity, name, definition);
-    fields.put(field, map("type", "string", "description", name, "min", 1, "default", parameter));
-    return DraftText.of("steps." + id + "." + field);
-  }
-
-  /** The same text for the steps after this command's group, which may have been skipped. */
-  String later(String text) {
-    return text.replaceAll(
-        "(steps\\." + id + "\\.\\w+)" + DraftText.CLOSE, "$1.value()" + DraftText.CLOSE);
+    String start = DraftText.whole(parameter).orElseThrow();
+    unchanged.add(start + " == '" + given + "'");
+    fields.put(field, map("type", "string", "description", name, "min", 1, "default", given));
+    return DraftText.of("steps." + id + "." + field + ".orValue(" + start + ")");
   }
 
   /** The form, if there is anything to ask. */
@@ -118,6 +117,8 @@ final class CommandValues {
     return List.of(
         new DraftStep()
             .set("id", id)
+            .set("title", draft.text("draft.title.values"))
+            .set("when", new DraftStep.Condition(String.join(" || ", unchanged)))
             .set("ask", map("text", text, "who", List.of(draft.owner()), "fields", fields)));
   }
 }

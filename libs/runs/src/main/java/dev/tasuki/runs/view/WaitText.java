@@ -28,7 +28,17 @@ final class WaitText {
 
   List<String> lines(RunView view, OpenForm form) {
     FormCard card = FormCard.of(form, style.language(), this::local);
-    List<String> lines = head("view.form", card, TerminalColour.WAITING);
+    // A responder acts on this text, so it keeps its lines and is never cut.
+    List<String> text = card.headline().lines().toList();
+    String first = whole(text.isEmpty() ? "" : text.getFirst());
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        TerminalColour.WAITING.write(Text.of("view.form", first).in(language), style.color()));
+    for (String line : text.stream().skip(1).toList()) {
+      int indent = line.length() - line.stripLeading().length();
+      lines.add(line.isBlank() ? "" : INDENT + " ".repeat(indent) + whole(line));
+    }
+    lines.addAll(warnings(card));
     TextColumns fields = new TextColumns();
     for (FormCard.FieldLine field : card.fields()) {
       fields.row(
@@ -48,9 +58,13 @@ final class WaitText {
     return lines;
   }
 
+  private static String whole(String line) {
+    return TerminalText.line(line, line.length());
+  }
+
   List<String> lines(RunView view, HeldStep held) {
     HeldCard card = HeldCard.of(view, held, style.language(), this::local);
-    List<String> lines = head("view.held", card, TerminalColour.BAD);
+    List<String> lines = head(card);
     lines.add(1, INDENT + TerminalText.line(card.why()));
     lines.addAll(table(card.rows()).lines(INDENT, style.color()));
     TextColumns ways = new TextColumns();
@@ -88,10 +102,11 @@ final class WaitText {
     return table;
   }
 
-  private List<String> head(String key, AskedCard card, TerminalColour ink) {
+  private List<String> head(HeldCard card) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        ink.write(Text.of(key, TerminalText.line(card.headline())).in(language), style.color()));
+        TerminalColour.BAD.write(
+            Text.of("view.held", TerminalText.line(card.headline())).in(language), style.color()));
     lines.addAll(warnings(card));
     return lines;
   }

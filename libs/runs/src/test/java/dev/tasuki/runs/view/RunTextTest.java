@@ -252,7 +252,7 @@ class RunTextTest {
             new OpenForm(
                 "pick",
                 1,
-                "Which nodes?",
+                "Which nodes?\n" + "Read on.\n".repeat(100) + "  Never n3.",
                 List.of("@sre"),
                 List.of(
                     new AskedField(
@@ -270,7 +270,7 @@ class RunTextTest {
     json.put("locks", List.of(new RunLock("prod-a/nodes", false, "", START, Optional.empty(), 0)));
     String text = english(ZoneOffset.UTC).render(Json.convert(json, RunView.class), NOW);
     assertThat(text)
-        .contains("Form: Which nodes?")
+        .contains("Form: Which nodes?\n  Read on.\n", "\n    Never n3.\n")
         .contains("one of: n1, n2")
         .contains("item 1")
         .contains("./tasuki answer 7f3ak29q5d pick nodes=VALUE --checked")

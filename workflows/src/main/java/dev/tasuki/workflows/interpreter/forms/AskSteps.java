@@ -47,7 +47,7 @@ final class AskSteps {
     StepMemory step = run.step(node);
     try {
       Bindings bindings = run.scope.of(node);
-      form.text = Run.cut(Expressions.text(ask.text(), bindings), TEXT);
+      form.text = withLines(Expressions.text(ask.text(), bindings)).english();
       form.who = named(ask, bindings);
       form.fields = new ArrayList<>();
       for (FormField field : ask.fields()) {
@@ -72,7 +72,13 @@ final class AskSteps {
       run.ends.fail(node, e);
       return;
     }
-    step.waitAtForm(Text.of("form.waiting", ValueText.anyOf(who(run, node)), form.text));
+    step.waitAtForm(
+        Text.of("form.waiting", ValueText.anyOf(who(run, node)), Run.cut(form.text, TEXT)));
+  }
+
+  /** The text of a form keeps its lines, because it may show commands. */
+  static Text withLines(String text) {
+    return Text.literal(text.replaceAll("[\\p{Cntrl}&&[^\\n]]+", " ").strip()).cut(TEXT);
   }
 
   /** Returns who may answer; {@code @owner} is the group that owns the target. */

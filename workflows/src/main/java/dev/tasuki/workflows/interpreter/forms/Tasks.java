@@ -61,14 +61,14 @@ final class Tasks {
     step.tries.send(run.now);
     step.tries.act();
     step.waitAtForm(
-        Text.of("task.waiting", ValueText.anyOf(AskSteps.who(run, node)), prompt(node)));
+        Text.of("task.waiting", ValueText.anyOf(AskSteps.who(run, node)), prompt(node).oneLine()));
   }
 
   Text prompt(Node node) {
     SortedMap<String, Object> input = run.step(node).inputs.values();
-    Text text = Text.literal(String.valueOf(input.get("text")));
+    Text text = AskSteps.withLines(String.valueOf(input.get("text")));
     boolean back = Boolean.TRUE.equals(input.get(DoTask.TAKES_BACK));
-    return Run.cut(back ? Text.of("task.undo-by-hand", text) : text, TEXT);
+    return (back ? Text.of("task.undo-by-hand", text) : text).cut(TEXT);
   }
 
   /** Whether Tasuki added this field, and not the runbook. */
