@@ -114,7 +114,10 @@ class ImporterTest {
         draft(
             "a.md",
             "# ${run.id}\n\n    kubectl annotate node a --overwrite 'b=${run.id} \uE000now\uE001'\n");
-    assertThat(draft).contains("title: \"$${run.id}\"", "b: \"$${run.id} now\"");
+    assertThat(draft)
+        .contains(
+            "title: \"$${run.id}\"",
+            "gate: \"kubectl annotate node a --overwrite 'b=$${run.id} now'");
   }
 
   @Test

@@ -15,7 +15,7 @@ public final class ShellWords {
 
   private static final Pattern PIECE =
       Pattern.compile(
-          "'([^']*+)'|\"((?:[^\"\\\\]++|\\\\.)*+)\"|\\\\(.)|([^\\s'\"\\\\()]++)|\\s++(?:#.*)?");
+          "'([^']*+)'|\"((?:[^\"\\\\]++|\\\\.)*+)\"|\\\\(.)|((?:\\uE000[^\\uE001]*+|[^\\s'\"\\\\()\\uE000]++)++)|\\s++(?:#.*)?");
   private static final Pattern BRACES =
       Pattern.compile("\\{[^{}=:\\s]*(?:,|\\.\\.)[^{}=:\\s]*}|\\{[a-z][a-z_-]{2,60}}");
 

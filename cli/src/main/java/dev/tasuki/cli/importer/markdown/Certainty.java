@@ -101,6 +101,10 @@ final class Certainty {
 
   /** Takes a command that a person types, in a shell that no script shares. */
   void byHand(int line, String command) {
+    if (CommandLines.isTooLong(command)) {
+      lose(Loss.ENVIRONMENT, line, command);
+      return;
+    }
     Optional<TerminalCommands.Found> terminal = TerminalCommands.in(command);
     if (terminal.filter(found -> found.need() == TerminalCommands.Need.SESSION).isPresent()) {
       sessions.push(new Cause(line, terminal.get().command()));

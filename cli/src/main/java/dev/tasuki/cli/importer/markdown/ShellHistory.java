@@ -1,5 +1,6 @@
 package dev.tasuki.cli.importer.markdown;
 
+import dev.tasuki.cli.importer.shell.SecretReads;
 import dev.tasuki.cli.importer.shell.ShellNames;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,7 +40,9 @@ final class ShellHistory {
     if (function.isPresent()) {
       return lines.add(new Line(command, Set.of(function.get()), step));
     }
-    if (COMPUTED.matcher(command).find() || code.matches("(?s).*[\\n;&|].*")) {
+    // A secret cannot come from a step that may be skipped, so a stored one is read again.
+    boolean stored = SecretReads.in(command) && !command.contains("create");
+    if ((COMPUTED.matcher(command).find() && !stored) || code.matches("(?s).*[\\n;&|].*")) {
       return false;
     }
     if (ASSIGNS.matcher(code).matches()) {

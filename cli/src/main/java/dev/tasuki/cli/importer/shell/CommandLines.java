@@ -83,7 +83,7 @@ public final class CommandLines {
   }
 
   /** Whether the text is too long for a script, or one of its commands has too many words. */
-  static boolean isTooLong(String text) {
+  public static boolean isTooLong(String text) {
     return text.length() > LONGEST_SCRIPT
         || new ShellQuoting(text)
             .code()
