@@ -6,10 +6,14 @@ import dev.tasuki.cli.importer.markdown.SectionRoles;
 import dev.tasuki.cli.importer.markdown.SectionRoles.Role;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Text;
+import java.util.List;
 import java.util.Optional;
 
 /** Asks the author, in a terminal, what each section of a document is. */
 record ImportQuestions(Terminal terminal, SectionRoles roles) {
+  private static final List<Role> MENU =
+      List.of(Role.ASK, Role.SEQUENCE, Role.CHOICE, Role.SEPARATE, Role.OMIT);
+
   void askAbout(Section root) {
     Section top = root.sections().size() == 1 ? root.sections().getFirst() : root;
     if (!top.sections().isEmpty()) {
@@ -38,6 +42,6 @@ record ImportQuestions(Terminal terminal, SectionRoles roles) {
     while (answer.filter(one -> !one.matches("[1-5１-５]?")).isPresent()) {
       answer = terminal.ask().apply(question).map(String::strip);
     }
-    return answer.map(one -> one.isEmpty() ? Role.ASK : Role.values()[Integer.parseInt(one) - 1]);
+    return answer.map(one -> one.isEmpty() ? Role.ASK : MENU.get(Integer.parseInt(one) - 1));
   }
 }
