@@ -94,6 +94,13 @@ class DecisionCommandsTest {
   }
 
   @Test
+  void theCommandThatIsPrintedKeepsTheReason() {
+    starter.answer("GET " + ShownRun.RUN, 200, ShownRun.asking());
+    assertThat(starter.run("deny", "7f3a", "--reason", "it's the sale").err)
+        .contains("replace --digest 3fa91c0b3fa9 --reason 'it'\\''s the sale'");
+  }
+
+  @Test
   void anOlderDigestIsRefusedWithTheDifference() {
     starter.answer("GET " + ShownRun.RUN, 200, ShownRun.asking());
     starter.answer(

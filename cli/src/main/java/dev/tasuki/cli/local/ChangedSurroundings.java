@@ -2,6 +2,7 @@ package dev.tasuki.cli.local;
 
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.ShellWord;
 import dev.tasuki.configuration.ssh.SshHop;
 import dev.tasuki.configuration.ssh.SshPins;
 import dev.tasuki.configuration.ssh.UserSsh;
@@ -61,7 +62,7 @@ final class ChangedSurroundings {
     if (!command.accepted.containsAll(names) && !isAcceptedInTerminal()) {
       throw new CliException(
           ExitCode.NO,
-          command.text("local.differs.refused", Invocation.quoted(String.join(",", names))));
+          command.text("local.differs.refused", ShellWord.of(String.join(",", names))));
     }
     hosts.ifPresent(accepted -> accepted.write(scriptState));
   }

@@ -1,7 +1,7 @@
 package dev.tasuki.cli.local;
 
+import dev.tasuki.cli.ShellWord;
 import dev.tasuki.record.Mode;
-import dev.tasuki.values.type.VisibleText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,12 +54,6 @@ record Invocation(
     options.forEach((name, value) -> words.addAll(List.of(name, value)));
     words.addAll(List.of("--mode", mode.word()));
     state.ifPresent(folder -> words.addAll(List.of("--state", folder)));
-    return "./tasuki run "
-        + words.stream().map(Invocation::quoted).collect(Collectors.joining(" "));
-  }
-
-  static String quoted(String word) {
-    String shown = VisibleText.of(word);
-    return shown.matches("[-\\w./:=@,+]+") ? shown : "'" + shown.replace("'", "'\\''") + "'";
+    return "./tasuki run " + words.stream().map(ShellWord::of).collect(Collectors.joining(" "));
   }
 }

@@ -4,6 +4,7 @@ import dev.tasuki.cli.Api;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
+import dev.tasuki.cli.ShellWord;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.signed.Verdict;
@@ -108,7 +109,8 @@ abstract class DecisionCommand extends OneRunCommand {
         verdict() == Verdict.APPROVE ? "approve" : "deny",
         page.view().id(),
         approval.gate(),
-        all.substring(0, Math.min(SHOWN_DIGITS, all.length())));
+        all.substring(0, Math.min(SHOWN_DIGITS, all.length()))
+            + (reason().isEmpty() ? "" : " --reason " + ShellWord.of(reason())));
   }
 
   private OpenApproval openRequest(RunPage page) {

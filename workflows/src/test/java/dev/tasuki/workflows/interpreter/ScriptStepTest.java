@@ -155,6 +155,23 @@ final class ScriptStepTest {
     assertThat(previews(refused)).containsExactly("A retry of this step repeats no change.");
   }
 
+  @Test
+  void noButtonPromisesAnUndoThatDoesNotExist() {
+    assertThat(labels(script())).contains("Undo and end");
+    assertThat(labels(of(action("s", SCRIPT))))
+        .contains("End (no undo is possible)")
+        .doesNotContain("Undo and end");
+  }
+
+  private static List<String> labels(World world) {
+    RunView view = world.reports(SCRIPT, FAILED).go().view();
+    return HeldCard.of(view, view.open().held().getFirst(), Locale.ENGLISH, it -> it)
+        .ways()
+        .stream()
+        .map(HeldCard.Way::label)
+        .toList();
+  }
+
   private static List<String> previews(RunView view) {
     return HeldCard.of(view, view.open().held().getFirst(), Locale.ENGLISH, it -> it).previews();
   }

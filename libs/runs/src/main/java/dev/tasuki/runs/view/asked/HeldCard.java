@@ -38,7 +38,10 @@ public record HeldCard(String headline, String why, List<Way> ways, List<CardRow
       String key = (held.unknown() && ANSWERS.contains(word) ? "way.unknown." : "way.") + word;
       return new Way(
           word,
-          Text.of("asked.button." + key).in(language),
+          (word.equals("undo") && RollbackPreview.leavesEveryChange(run)
+                  ? Text.of("asked.button.cannot-undo")
+                  : Text.of("asked.button." + key))
+              .in(language),
           Text.of("asked." + key).in(language),
           switch (word) {
             case "retry" -> held.retry().map(it -> retry(run, it, language)).orElse(List.of());

@@ -26,6 +26,15 @@ public record RollbackPreview(List<RunChange> takenBack, List<RunChange> staying
         && !change.action().equals("run");
   }
 
+  /** Whether the run has made changes, none of which can be taken back. */
+  public static boolean leavesEveryChange(RunView run) {
+    RollbackPreview preview = of(run.changes());
+    return preview.takenBack.isEmpty()
+        && run.leftOut().map(LeftOut::undoable).orElse(0) == 0
+        && !preview.staying.isEmpty()
+        && preview.staying.stream().noneMatch(it -> it.cleanUp().isPresent());
+  }
+
   /** A sentence for each of the two lists; none if no change is left. They are not escaped. */
   public static List<String> inWords(RunView run, Locale language) {
     RollbackPreview preview = of(run.changes());
