@@ -35,6 +35,12 @@ final class Polling {
   private static final long ANSWER_SECONDS = 5;
   private static final long GRACE_SECONDS = 10;
 
+  /**
+   * Temporal's task queues learn of a failover up to 2 s after it is shown. A poll that comes
+   * sooner gets no task for the minute that it lasts.
+   */
+  private static final int LOOKS_BEFORE_TAKING_OVER = 2;
+
   private final TasukiConfiguration configuration;
   private final WorkflowServiceStubs stubs;
   private final WorkerFactory workers;
@@ -47,6 +53,7 @@ final class Polling {
           Thread.ofPlatform().name("tasuki-temporal-watch").daemon().factory());
   private volatile State state = State.STARTING;
   private volatile Optional<Diagnosis> outage = Optional.empty();
+  private int looksAsActive;
 
   /** Where the worker is. */
   enum State {
@@ -110,8 +117,9 @@ final class Polling {
                   .setNamespace(configuration.temporal().namespace())
                   .build());
       if (side.standsBy()) {
+        looksAsActive = 0;
         standBy();
-      } else {
+      } else if (state != State.STANDBY || ++looksAsActive > LOOKS_BEFORE_TAKING_OVER) {
         reached();
       }
     } catch (StatusRuntimeException e) {
