@@ -129,7 +129,8 @@ final class ContinuedRunTest extends OnTestServer {
           handlers.answer("cordon", "text", Base64.getEncoder().encodeToString(noise));
         });
 
-    start(SampleRunbooks.of(set("nodes", nodes(620)), each(1)), ID, true);
+    // The test server strands a run whose announcement timer fires while its last task cancels it.
+    start(SampleRunbooks.of(set("nodes", nodes(620)), each(1)), ID, false);
 
     assertThat(stub(ID).getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
     assertThat(handlers.acted).hasSize(620).doesNotHaveDuplicates();
