@@ -61,8 +61,8 @@ public final class ImportCommand extends TerminalCommand {
   @Option(
       names = "--runner",
       paramLabel = "NAME",
-      description = "The runner of its scripts. Default: local, which only tasuki run has.")
-  String runner = Draft.LOCAL_RUNNER;
+      description = "The runner that the commands are meant for, such as local. Without it, scripts use local, and a Markdown command that depends on its machine is a manual task.")
+  Optional<String> runner = Optional.empty();
 
   @Option(
       names = "--encoding",
@@ -118,8 +118,8 @@ public final class ImportCommand extends TerminalCommand {
     if (!id.matches(ID) || id.length() > DraftIds.LONGEST) {
       throw wrongUsage("cli.new.id", id);
     }
-    if (!runner.matches(Patterns.LISTED) || runner.length() > LONGEST_RUNNER) {
-      throw wrongUsage("cli.import.runner", runner);
+    if (runner.isPresent() && !isRunner(runner.get())) {
+      throw wrongUsage("cli.import.runner", runner.get());
     }
     if (single && !separate.isEmpty()) {
       throw wrongUsage("cli.import.single");
@@ -139,6 +139,10 @@ public final class ImportCommand extends TerminalCommand {
     }
 
     return checked ? ExitCode.DONE : ExitCode.NO;
+  }
+
+  static boolean isRunner(String name) {
+    return name.matches(Patterns.LISTED) && name.length() <= LONGEST_RUNNER;
   }
 
   private Path fileOf(Importer.Imported imported) {
@@ -194,7 +198,7 @@ public final class ImportCommand extends TerminalCommand {
         terminal().print(text("cli.import.encoding", file, document.charset().name()) + "\n");
       }
 
-      return new Importer(document, name, group, runner, terminal().language())
+      return new Importer(document, name, group, runner.orElse(Draft.LOCAL_RUNNER), terminal().language())
           .drafts(id, this::roles);
     } catch (NotUnderstoodException why) {
       throw new CliException(
@@ -209,6 +213,7 @@ public final class ImportCommand extends TerminalCommand {
   private SectionRoles roles(Part.Section root) {
     holdsSections = true;
     SectionRoles roles = new SectionRoles();
+ runner.ifPresent(roles::on);
     sequence.forEach(name -> roles.set(root, name, SectionRoles.Role.SEQUENCE));
     choice.forEach(name -> roles.set(root, name, SectionRoles.Role.CHOICE));
     separate.forEach(name -> roles.set(root, name, SectionRoles.Role.SEPARATE));

@@ -1,5 +1,7 @@
 package dev.tasuki.cli.author;
 
+import dev.tasuki.cli.importer.markdown.Part;
+import java.util.function.Predicate;
 import dev.tasuki.cli.Terminal;
 import dev.tasuki.cli.importer.markdown.Part.Section;
 import dev.tasuki.cli.importer.markdown.SectionRoles;
@@ -9,7 +11,7 @@ import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 
-/** Asks the author, in a terminal, what each section of a document is. */
+/** Asks the author, in a terminal, what each section of a document is, and where it runs. */
 record ImportQuestions(Terminal terminal, SectionRoles roles) {
   private static final List<Role> MENU =
       List.of(Role.ASK, Role.SEQUENCE, Role.CHOICE, Role.SEPARATE, Role.OMIT);
@@ -19,6 +21,11 @@ record ImportQuestions(Terminal terminal, SectionRoles roles) {
     if (!top.sections().isEmpty()) {
       terminal.show(Text.of("cli.import.roles").in(terminal.language()) + "\n");
       askInside(top, "");
+    }
+    if (roles.runner().isEmpty()
+        && root.all().flatMap(one -> one.parts().stream()).anyMatch(Part.Code.class::isInstance)) {
+      terminal.show(Text.of("cli.import.where").in(terminal.language()) + "\n");
+      answer("--runner: ", ImportCommand::isRunner).filter(name -> !name.isEmpty()).ifPresent(roles::on);
     }
   }
 
@@ -38,10 +45,16 @@ record ImportQuestions(Terminal terminal, SectionRoles roles) {
   }
 
   private Optional<Role> ask(String question) {
+    return answer(question, one -> one.matches("[1-5１-５]"))
+        .map(one -> one.isEmpty() ? Role.ASK : MENU.get(Integer.parseInt(one) - 1));
+  }
+
+  /** Asks until the answer is valid or an empty line. */
+  private Optional<String> answer(String question, Predicate<String> valid) {
     Optional<String> answer = terminal.ask().apply(question).map(String::strip);
-    while (answer.filter(one -> !one.matches("[1-5１-５]?")).isPresent()) {
+    while (answer.filter(one -> !one.isEmpty() && !valid.test(one)).isPresent()) {
       answer = terminal.ask().apply(question).map(String::strip);
     }
-    return answer.map(one -> one.isEmpty() ? Role.ASK : MENU.get(Integer.parseInt(one) - 1));
+    return answer;
   }
 }

@@ -72,7 +72,7 @@ public final class Importer {
   /**
    * The drafts.
    *
-   * @param author says what the sections of a Markdown document are
+   * @param author says what the sections of a Markdown document are, and where its commands run
    * @throws NotUnderstoodException if the file has an unsupported format, or no steps
    */
   public List<Imported> drafts(String id, Function<Part.Section, SectionRoles> author) {
@@ -85,7 +85,7 @@ public final class Importer {
     }
     List<Imported> drafts = new ArrayList<>();
     if (automation || name.matches("(?i).*\\.(ya?ml|json)")) {
-      draft(id, SsmDocument.of(name, text)::read).ifPresent(drafts::add);
+      draft(id, runner, SsmDocument.of(name, text)::read).ifPresent(drafts::add);
     } else {
       Part.Section root = new Outline(text).root;
       SectionRoles roles = author.apply(root);
@@ -93,7 +93,7 @@ public final class Importer {
       for (Part.Section section : root.all().toList()) {
         if (section.line() == 0 || roles.of(section) == SectionRoles.Role.SEPARATE) {
           String own = section.line() == 0 ? id : DraftIds.ofProcedure(id, section.title(), taken);
-          draft(own, draft -> new SectionSteps(draft, text, root, roles, section).read())
+          draft(own, roles.runner().orElse(runner), draft -> new SectionSteps(draft, text, root, roles, section).read())
               .ifPresent(drafts::add);
         }
       }
@@ -112,7 +112,7 @@ public final class Importer {
             text,
             Optional.of(id).filter(_ -> !id.equals(DraftIds.ofFile(name))),
             (job, reader) -> {
-              drafts.add(draft(job, reader).orElseThrow());
+              drafts.add(draft(job, runner, reader).orElseThrow());
               return drafts.getLast().draft();
             })
         .draftAll();
@@ -120,11 +120,14 @@ public final class Importer {
   }
 
   /** Empty if there are no steps. */
-  private Optional<Imported> draft(String id, Function<Draft, DraftBody> reader) {
+  private Optional<Imported> draft(String id, String runner, Function<Draft, DraftBody> reader) {
     CheckerObjections objections = new CheckerObjections();
     while (true) {
       Draft draft = new Draft(language, owner, runner, objections);
       DraftBody body = reader.apply(draft);
+      if (draft.startsOver()) {
+        continue;
+      }
       if (body.steps().isEmpty()) {
         return Optional.empty();
       }

@@ -152,17 +152,18 @@ class ImportCommandTest {
                     "--choice=Staging",
                     "--choice=8",
                     "--separate=Restore",
-                    "--omit=History")
+                    "--omit=History", "--runner=app-hosts")
                 .out)
         .contains("Left out: Line 12, the section \"History\"", "\"Restore\", which has a draft");
     assertThat(draft())
         .containsSubsequence("make b", "option == '1'", "make c", "option == '2'", "make d")
+        .contains("runner: app-hosts")
         .doesNotContain("needed", "make e", "Old.");
     assertThat(folder.resolve("draft-restore.yaml")).content().contains("make a", "make e");
 
     Path typed = folder.resolve("typed");
     CommandRun.answering(
-        List.of("2", "9", "3", "3", "4", "5"),
+        List.of("2", "9", "3", "3", "4", "5", "App hosts!", "app-hosts"),
         Map.of(),
         "import",
         environments().toString(),
@@ -175,6 +176,6 @@ class ImportCommandTest {
   void withoutTheAuthorsWordTheRunAsksBeforeASection() throws IOException {
     assertThat(run(environments(), "--omit=Nowhere").err).contains("no section \"Nowhere\"");
     assertThat(run(environments()).code).isZero();
-    assertThat(draft()).containsSubsequence("when: steps.section2.needed", "make a");
+    assertThat(draft()).containsSubsequence("when: steps.section2.needed", "make a").contains("--runner").doesNotContain("script.run");
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.cli.importer.markdown.SectionRoles;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,11 +27,15 @@ class ImporterTest {
   }
 
   static List<Importer.Imported> drafts(String name, String text) {
+    return drafts(name, text, new SectionRoles().on("local"));
+  }
+
+  private static List<Importer.Imported> drafts(String name, String text, SectionRoles roles) {
     DocumentText document =
         DocumentText.of(text.getBytes(StandardCharsets.UTF_8), Optional.empty());
     List<Importer.Imported> drafts =
         new Importer(document, name, "@sre", "local", Locale.ENGLISH)
-            .drafts("draft", _ -> new SectionRoles());
+            .drafts("draft", _ -> roles);
     drafts.forEach(one -> assertThat(one.errors()).as(one.draft().text()).isEmpty());
     if (name.endsWith(".md")) {
       // Until its review, a draft must run no script, and a dry run would run a script.read.
@@ -39,8 +44,28 @@ class ImporterTest {
               assertThat(one.draft().text())
                   .contains("\ndraft: true\n")
                   .doesNotContain("action: script.read"));
+      drafts.forEach(one -> assertScriptsParse(one.draft().text()));
     }
     return drafts;
+  }
+
+  /** With {@code -n}, bash reads a script and runs nothing. */
+  private static void assertScriptsParse(String draft) {
+    List<String> scripts =
+        Pattern.compile("(?m)^( *)script: \\|\\n((?:\\1 .*\\n|\\n)++)")
+            .matcher(draft)
+            .results()
+            .map(found -> found.group(2).stripTrailing().stripIndent())
+            .toList();
+    assertThat(scripts).hasSize(draft.split("action: script\\.run", -1).length - 1);
+    for (String script : scripts) {
+      try {
+        Process bash = new ProcessBuilder("bash", "-n", "-c", script).start();
+        assertThat(bash.getErrorStream()).as(script).hasContent("");
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
   }
 
   /** Each case is a source, then lines with + that its draft has, and with - that it has not. */
@@ -68,6 +93,24 @@ class ImporterTest {
   @MethodSource("documents")
   void aDocumentBecomesWhatItsCaseSays(String text) {
     expect(text, source -> draft("a.md", source.replaceAll("(?m)^\\.$", "")));
+  }
+
+  static Stream<String> withoutRunner() throws IOException {
+    return cases("without-runner.txt");
+  }
+
+  @ParameterizedTest
+  @MethodSource("withoutRunner")
+  void withoutARunnerOnlyWhatWorksAnywhereIsAutomated(String text) {
+    expect(text, source -> drafts("a.md", source, new SectionRoles()).getFirst().draft().text());
+  }
+
+  @Test
+  void theFormThatDecidesShowsItsCommandAlsoAfterALongText() {
+    String draft = draft("a.md", "```sh\nmake a\n```\n" + "Read. ".repeat(99) + "\n```sh\n" + "make b\n".repeat(90) + "```\n" + "Wait. ".repeat(99));
+    assertThat(draft).contains("line6Page");
+    assertThat(draft.substring(draft.indexOf("id: line6\n"), draft.indexOf("steps.line6.next")))
+        .contains("make b", "choices: [run,");
   }
 
   private static void expect(String text, UnaryOperator<String> importer) {

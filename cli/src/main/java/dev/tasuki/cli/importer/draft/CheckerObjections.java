@@ -10,6 +10,9 @@ public final class CheckerObjections {
   /** Origin → why it cannot be an action. */
   final Map<Integer, String> refused = new HashMap<>();
 
+  /** The statements that a person has to type, because a manual command needs what they set. */
+  final Set<String> personal = new HashSet<>();
+
   /** Origins whose task cannot read the values that it names. */
   final Set<Integer> unfilled = new HashSet<>();
 

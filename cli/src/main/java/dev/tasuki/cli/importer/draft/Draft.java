@@ -41,6 +41,7 @@ public final class Draft {
   private final Set<String> ids = new HashSet<>();
   private final DraftHead head = new DraftHead();
   private int origins;
+  private boolean outdated;
 
   final CheckerObjections objections;
 
@@ -261,6 +262,24 @@ public final class Draft {
   public Optional<String> refusal(DraftOrigin origin) {
     return Optional.ofNullable(objections.refused.get(origin.number()))
         .map(why -> text("draft.why.checker", why.replaceFirst("[.。]$", "")));
+  }
+
+  /** Makes a statement manual in the next draft, because a manual command needs what it sets. */
+  public void leaveToPerson(String statement) {
+    outdated |= objections.personal.add(statement);
+  }
+
+  public boolean isLeftToPerson(String statement) {
+    return objections.personal.contains(statement);
+  }
+
+  /** Whether it has to be drafted again. Its origins then get other numbers. */
+  public boolean startsOver() {
+    if (outdated) {
+      objections.refused.clear();
+      objections.unfilled.clear();
+    }
+    return outdated;
   }
 
   public DraftHead head() {

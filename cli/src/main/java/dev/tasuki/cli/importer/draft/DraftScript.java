@@ -53,6 +53,18 @@ public final class DraftScript {
         RUNNER_SECRET + constantCase(name).toLowerCase(Locale.ROOT).replace('_', '-'));
   }
 
+  /** A line of a script as a person types it: with its values quoted, and without its secrets. */
+  public static String typed(String template) {
+    ShellQuoting quoting = new ShellQuoting(template);
+    return Pattern.compile(DraftText.OPEN + "(" + RUNNER_SECRET + ")?(.*?)" + DraftText.CLOSE)
+        .matcher(template)
+        .replaceAll(
+            found -> {
+              String value = found.group(1) == null ? "$0" : "<$2>";
+              return quoting.at(found.start()) == ShellQuoting.Context.CODE ? "'" + value + "'" : value;
+            });
+  }
+
   public String id() {
     return id;
   }

@@ -1,10 +1,13 @@
 package dev.tasuki.cli.importer.draft;
 
+import java.util.stream.Stream;
+import java.util.function.Predicate;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.values.message.ShortText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -25,14 +28,33 @@ public final class DraftText {
   private static final Pattern SECRET_NAME = Pattern.compile("(?is).*" + SECRET);
   private static final Pattern SECRET_VALUE =
       Pattern.compile(
-          "(?i)(--[\\w-]{0,40}"
+          "(?i)(--(?!no-|ask-|with-|skip-)[\\w-]{0,40}"
               + SECRET
               + "\\x20+|"
               + SECRET
-              + "(?:=|\"?:\\x20*(?=\")|:\\x20+(?=\\S+(?:\\n|$)))|Bearer\\x20|://[^/\\s:@]+:(?=[^/\\s@]+@))"
+              + "(?:=|\"?:\\x20*(?=\")|:\\x20+(?=\\S+(?:\\n|$)))|Bearer\\x20(?![a-z]+\\b)|://[^/\\s:@]+:(?=[^/\\s@]+@))"
               + "(?![\"']?[$<`"
               + OPEN
-              + "]|-)(\"[^\"\\n]+\"|'[^'\\n]+'|[^\\s\"',]+(?=@)|[^\\s\"',]+)");
+              + "]|-)(\"(?:[^\"\\\\\\n]++|\\\\.)++\"|'[^'\\n]+'|[^\\s\"',]+(?=@)"
+              + "|(?:[^\\s\"'`,;&|)\\\\]++|[;&|)\\\\](?=\\w)(?!\\w+=))++)");
+
+  /** A variable, a placeholder, a file or a switch, in the place of a credential. */
+  private static final Pattern REFERENCE =
+      Pattern.compile(
+          "(?s)(?:[$<`【]|\\{[{\\w]|fileb?://|arn:).*|.*(?:(?<![\\w$])\\$\\w|\\$[{(]|["
+              + OPEN
+              + CLOSE
+              + "]).*|[@~.]*/[a-z._][a-z\\d._/-]*|(?i:true|false)|[^\\p{L}\\d]*");
+
+  /**
+   * The name of a stored secret, or the first word of a sentence. The secret id of a Vault role is
+   * a credential, and a UUID.
+   */
+  private static final Pattern STORED =
+      Pattern.compile(
+          "(?i)secret[-_]?(?:id|name|arn)[\"']?[=:\\s\\\\]+[\"']?(?!\\p{XDigit}{8}-)([^\\s\"']+)"
+              + "|(?:(?<![\\w-])(?:--)?|tls.?|pull.?|existing.?)secret[=:\\h]+[\"']?((?-i:[a-z]+(?:[-/._][a-z]+\\d{0,2})+))(?![^\\s\"'])"
+              + "|(?:token|password|secret):\\h+((?-i:[A-Z][a-z]+))\\h+[\\p{L}→>]");
 
   private DraftText() {}
 
@@ -115,40 +137,51 @@ public final class DraftText {
     return SECRET_NAME.matcher(name).matches();
   }
 
-  /** Without the values of what is named like a credential. */
+  /** Without the literal values of credentials. */
   public static String masked(String text) {
-    return Masks.over(
-        SECRET_VALUE.matcher(text).replaceAll("$1***"),
-        found -> isPlaceholder(found) ? found : Masks.MARK);
+    return masked(text, _ -> Masks.MARK);
+  }
+
+  /** The values that {@link #masked} replaces. */
+  public static List<String> credentials(String text) {
+    List<String> found = new ArrayList<>();
+    masked(
+        text,
+        value -> {
+          found.add(value);
+          return Masks.MARK;
+        });
+    return found;
   }
 
   /**
    * Replaces each credential with a mark that the caller chooses, and keeps the quotes around it.
    */
   static String masked(String text, UnaryOperator<String> mark) {
+    List<String> names =
+        STORED.matcher(text).results().map(one -> Stream.of(1, 2, 3).map(one::group).filter(Objects::nonNull).findFirst().orElseThrow()).toList();
+    Predicate<String> kept = value -> names.contains(value) || REFERENCE.matcher(value).matches();
     String named =
         SECRET_VALUE
             .matcher(text)
             .replaceAll(
                 found -> {
-                  String quote = found.group(2).replaceFirst("(?s)^([\"']?).*", "$1");
-                  return Matcher.quoteReplacement(
-                      found.group(1)
-                          + quote
-                          + mark.apply(
-                              found
-                                  .group(2)
-                                  .substring(
-                                      quote.length(), found.group(2).length() - quote.length()))
-                          + quote);
+                  String quoted = found.group(2);
+                  String quote = quoted.replaceFirst("(?s)^([\"']?).*", "$1");
+                  String value = quoted.substring(quote.length(), quoted.length() - quote.length());
+                  // A text with variables, such as a JSON body, may hold a literal credential too.
+                  String shown = kept.test(value) ? masked(value, mark) : mark.apply(value);
+                  return Matcher.quoteReplacement(found.group(1) + quote + shown + quote);
                 });
-    return Masks.over(named, found -> isPlaceholder(found) ? found : mark.apply(found));
+    return Masks.over(
+        named,
+        found -> {
+          // The end of inline code or of a substitution is no part of the value.
+          String value = found.replaceFirst("[`)]+[.,。、]?\\z", "");
+          return kept.test(value) ? found : mark.apply(value) + found.substring(value.length());
+        });
   }
 
-  /** What looks like a credential may also be the end of an expression, such as a secret's name. */
-  private static boolean isPlaceholder(String value) {
-    return !isConstant(value) || value.indexOf(CLOSE) >= 0 || value.matches("(?s)[$<`].*");
-  }
 
   /** The Latin letters and digits of a text as a name in camelCase; empty if it has none. */
   public static String camel(String text) {

@@ -31,6 +31,9 @@ final class AutomatedCommands {
   /** The earlier lines that the script repeats. */
   final List<ShellHistory.Line> setUp;
 
+  /** Its script, if that has a check whose failure a responder judges. */
+  Optional<String> checking = Optional.empty();
+
   private final Draft draft;
   private final ShellHistory history;
   private final CommandValues values;
@@ -59,15 +62,24 @@ final class AutomatedCommands {
     List<String> head = new ArrayList<>(setUp.stream().map(ShellHistory.Line::text).toList());
     history.exportFor(setUp).ifPresent(head::add);
     boolean program = origin.written().startsWith("#!");
+    boolean judged = !program && !origin.written().contains("$?");
+    
     for (String command : commands) {
       String filled = CommandValues.marked(command, values::value);
       // On lines of their own, each command ends the script if it fails, which "a && b" does not.
       boolean simple = !program && !COMPOUND.matcher(ShellNames.outer(filled)).find();
-      for (String one : simple ? ShellWords.pipelines(filled) : List.of(filled)) {
+      List<String> parts = simple ? ShellWords.pipelines(filled) : List.of(filled);
+      for (int i = 0; i < parts.size(); i++) {
+        String one = parts.get(i);
+        // A check that guards a change, as in "a && b", still ends the script.
+        boolean check = judged && Checks.is(one) && parts.stream().skip(i + 1L).allMatch(Checks::onlyReads);
         supplyVariables(one);
-        body.add(one);
+        body.add(check ? Checks.noted(one) : one);
+        if (check) {
+          checking = Optional.of(script.id());
+        }
         if (!program) {
-          remember(one, certainty, line);
+          remember(command, one, certainty, line);
         }
       }
     }
@@ -81,7 +93,7 @@ final class AutomatedCommands {
       steps.addAll(typed.get());
       return;
     }
-    if (!program && !text.contains("$?")) {
+    if (judged) {
       head.addFirst(CUTS_PIPE.matcher(text).find() ? "set -e" : "set -eo pipefail");
     } else if (!head.isEmpty()) {
       head.addFirst("set -e");
@@ -95,7 +107,9 @@ final class AutomatedCommands {
         history.drop(name, script.id());
       }
     }
+    checking.ifPresent(_ -> head.add("exit \"${check_failed:-0}\""));
     DraftStep step = script.shell("bash", String.join("\n", head));
+    checking.ifPresent(_ -> step.input("exitCodes", List.of(0, Checks.FAILED)));
     steps.addAll(draft.actions(filled.numbered(-origin.number()), List.of(step)));
   }
 
@@ -113,7 +127,7 @@ final class AutomatedCommands {
         String line =
             history.hasLoadedFile()
                 ? ": \"${" + name + ":?}\""
-                : name + "=" + values.value(name, "");
+                : name + "=" + values.value(CommandValues.variable(name, command), "");
         if (!body.contains(line)) {
           body.add(line);
         }
@@ -125,17 +139,17 @@ final class AutomatedCommands {
     }
   }
 
-  private void remember(String command, Certainty certainty, int line) {
+  private void remember(String statement, String command, Certainty certainty, int line) {
     if (history.keep(command, script.id())) {
       return;
     }
     boolean assignment = command.matches("(?s)export\\h+\\w+=.*");
     if (!assignment) {
-      certainty.notCarried(line, DraftText.readable(command));
+      certainty.notCarried(line, statement, command.replaceAll(DraftText.OPEN + ".*?" + DraftText.CLOSE, "…"));
     }
     for (String name : ShellNames.setBy(command)) {
       if (command.contains(name + "=(") || !name.matches("[A-Za-z]\\w*")) {
-        certainty.notCarried(line, "export " + name);
+        certainty.notCarried(line, statement, Set.of(name));
       } else {
         computed.add(name);
         String value = "steps." + script.id() + ".outputs." + outputName(name) + ".value()";
@@ -143,7 +157,8 @@ final class AutomatedCommands {
             name,
             draft.parameters().typed(value, typeOf(name, String.join("\n", body))),
             assignment,
-            script.id());
+            script.id(),
+            statement);
       }
     }
   }
@@ -161,13 +176,13 @@ final class AutomatedCommands {
 
   private static String typeOf(String name, String script) {
     boolean secret =
-        DraftText.namesSecret(name)
+        CommandValues.namesCredential(name)
             || SecretReads.in(
                 script.substring(Math.max(0, script.indexOf(name + "="))).split("\\n\\w+=", 2)[0]);
     return secret ? "secret" : "string";
   }
 
-  private static long reads(String text, String name) {
+  static long reads(String text, String name) {
     return Pattern.compile("(?:\\$\\{?|export\\h+)" + name + "\\b").matcher(text).results().count();
   }
 }

@@ -1,5 +1,9 @@
 package dev.tasuki.cli.importer.markdown;
 
+import dev.tasuki.cli.importer.command.ShellWords;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftOrigin;
 import dev.tasuki.cli.importer.draft.DraftScript;
@@ -30,6 +34,14 @@ final class BlockSteps {
   private final ShellHistory history = new ShellHistory();
   private boolean automates;
 
+  /** The lines that a person's shell lacks for the manual commands that are being collected. */
+  private final Set<String> lacking = new LinkedHashSet<>();
+
+  /** The automated statements that have set each variable. */
+  private final Map<String, Set<String>> setters = new HashMap<>();
+
+  private boolean onRunner;
+
   /**
    * The words around a block.
    *
@@ -52,6 +64,18 @@ final class BlockSteps {
     return automates;
   }
 
+  /** Takes a text. What a command in it needs from a script is left to the person too. */
+  void read(int line, String prose) {
+    certainty.read(line, prose);
+    for (String command : Certainty.commandsIn(prose)) {
+      ShellNames.readBy(command).stream()
+          .filter(name -> !certainty.inSession() && CommandLines.isCommand(command))
+          .flatMap(name -> setters.getOrDefault(name, Set.of()).stream())
+          .forEach(draft::leaveToPerson);
+      typed(line, command);
+    }
+  }
+
   /** Comments and empty lines divide a block, since what follows them may be an alternative. */
   void add(List<DraftStep> steps, Part.Code code, Around around) {
     List<String> lines = code.lines();
@@ -59,7 +83,7 @@ final class BlockSteps {
       Unit all =
           new Unit(0, Optional.of(draft.text("draft.why.language", code.language())), List.of());
       add(steps, code, all, lines.size(), around);
-      certainty.read(code.line(), String.join("\n", lines));
+      read(code.line(), String.join("\n", lines));
       return;
     }
     List<ShellStatement> statements = DependentStatements.joined(ShellStatement.split(lines));
@@ -77,10 +101,10 @@ final class BlockSteps {
     for (ShellStatement statement : statements) {
       int line = code.line() + statement.line();
       if (statement.kind() == Kind.COMMENT) {
-        certainty.read(line, "# " + statement.text());
+        read(line, "# " + statement.text());
         comment = comment < 0 ? statement.line() : comment;
       } else if (statement.kind() != Kind.OUTPUT) {
-        certainty.read(line, "# " + statement.comment());
+        read(line, "# " + statement.comment());
         String command = CommandDoubts.withoutTerminal(statement.text());
         int from = comment < 0 ? statement.line() : comment;
         boolean remark = statement.kind() == Kind.COMMAND && !statement.comment().isEmpty();
@@ -89,19 +113,42 @@ final class BlockSteps {
         if (unit.commands().isEmpty()) {
           unit = new Unit(0, why(statement, command, mixed), new ArrayList<>());
         } else if (why(statement, command, mixed).isPresent() != unit.why().isPresent()
-            || (apart && unit.why().isEmpty())) {
+            || (unit.why().isEmpty() && (apart || needsPause(unit, command, lines)))) {
           add(steps, code, unit, from, around);
           unit = new Unit(from, why(statement, command, mixed), new ArrayList<>());
         }
         unit.commands().add(command);
         if (unit.why().isPresent()) {
           byHand(line, command);
+          // What a block sets for a manual command is simplest to type with it.
+          ShellNames.readBy(command).stream()
+              .flatMap(name -> setters.getOrDefault(name, Set.of()).stream())
+              .filter(setter -> statements.stream().anyMatch(one -> one.text().equals(setter)))
+              .forEach(draft::leaveToPerson);
+        } else {
+          certainty.automated(command);
+          ShellNames.setBy(command)
+              .forEach(name -> setters.computeIfAbsent(name, _ -> new HashSet<>()).add(command));
         }
         comment = -1;
         remarked = remark;
       }
     }
     add(steps, code, unit, lines.size(), around);
+  }
+
+  /**
+   * A person reads the result of a check before the next change. And a value that later blocks
+   * need is saved before a command that may fail.
+   */
+  private boolean needsPause(Unit unit, String next, List<String> block) {
+    String last = unit.commands().getLast();
+    boolean saves =
+        last.contains("$(")
+            && ShellNames.setBy(next).isEmpty()
+            && ShellNames.setBy(last).stream()
+                .anyMatch(name -> AutomatedCommands.reads(document, name) > AutomatedCommands.reads(String.join("\n", block), name));
+    return !Checks.onlyReads(next) && (saves || Checks.is(ShellWords.pipelines(last).getLast()));
   }
 
   private Optional<String> why(ShellStatement statement, String command, boolean mixed) {
@@ -112,16 +159,51 @@ final class BlockSteps {
                 Optional.of(draft.text("draft.why.unclear"))
                     .filter(_ -> statement.kind() == Kind.UNCLEAR))
         .or(() -> Optional.of(draft.text("draft.why.mixed")).filter(_ -> mixed))
-        .or(() -> CommandDoubts.about(draft, command));
+        .or(() -> CommandDoubts.about(draft, command))
+        .or(() -> certainty.unknownMachine(command))
+        .or(() -> Optional.of(draft.text("draft.why.neededByHand")).filter(_ -> draft.isLeftToPerson(command)));
   }
 
+  /** A line that gives the same result again is shown to the person. Any other becomes manual. */
   private void byHand(int line, String command) {
+    onRunner |= certainty.isOnRunner();
+    if (!certainty.inSession() && !CommandLines.isTooLong(command)) {
+      List<ShellHistory.Line> lines = history.lackedFor(command);
+      for (ShellHistory.Line one : lines) {
+        history.computedBy(one).ifPresent(draft::leaveToPerson);
+        lacking.add(DraftScript.typed(one.text()));
+      }
+      history.exportFor(lines).ifPresent(lacking::add);
+    }
+    typed(line, command);
+  }
+
+  private void typed(int line, String command) {
+    boolean inSession = certainty.inSession();
     certainty.byHand(line, command);
-    Set<String> set = ShellNames.setBy(command);
-    history.forget(set);
-    set.stream()
-        .filter(history::exports)
-        .forEach(name -> certainty.notCarried(line, "export " + name));
+    if (!inSession && !CommandLines.isTooLong(command)) {
+      history.forget(command);
+      ShellNames.setBy(command).stream()
+          .filter(history::exports)
+          .forEach(name -> certainty.byHand(line, "export " + name));
+    }
+  }
+
+  /** What a person has to know to type the commands that were collected. */
+  private String preparation(String written) {
+    List<String> text = new ArrayList<>();
+    if (onRunner) {
+      text.add(draft.text("draft.ask.onRunner", draft.runner()));
+    }
+    if (!DraftText.credentials(written).isEmpty()) {
+      text.add(draft.text("draft.ask.masked"));
+    }
+    if (!lacking.isEmpty()) {
+      text.add(draft.text("draft.ask.lacking") + "\n```\n" + String.join("\n", lacking) + "\n```");
+    }
+    onRunner = false;
+    lacking.clear();
+    return String.join("\n", text);
   }
 
   private void add(List<DraftStep> steps, Part.Code code, Unit unit, int to, Around around) {
@@ -155,18 +237,18 @@ final class BlockSteps {
       if (unit.why().isEmpty()) {
         unit.commands().forEach(command -> byHand(line, command));
       }
-      text.add(draft.text("draft.ask.manual", why.get()));
+      String question = draft.text("draft.ask.manual", why.get());
       String answer =
           forms.decide(
               steps,
               line,
               around.title(),
-              Forms.paragraphs(text),
+              Forms.about(Forms.paragraphs(text), written, question),
               List.of("manual", "skip", "stop"));
-      String task = Forms.paragraphs(List.of(around.path(), around.reminder(), written));
+      String task = Forms.paragraphs(List.of(around.path(), around.reminder(), preparation(written), written));
       for (DraftStep step :
           draft.byHand(
-              new DraftOrigin(origin.number(), place, title, task, task), "", true, Map.of())) {
+              new DraftOrigin(origin.number(), place, title, DraftText.readable(task), task), "", true, Map.of())) {
         steps.add(step.set("when", new DraftStep.Condition(answer + " == 'manual'")));
       }
       return;
@@ -174,14 +256,21 @@ final class BlockSteps {
     automates = true;
     AutomatedCommands automated =
         new AutomatedCommands(draft, history, certainty, document, origin, line, unit.commands());
-    text.add(question(automated, commands));
-    String answer =
-        forms.decide(steps, line, around.title(), Forms.paragraphs(text), choices(automated));
+    text.add(repeated(automated));
+    List<String> pages = Forms.about(Forms.paragraphs(text), written, question(automated, commands));
+    String answer = forms.decide(steps, line, around.title(), pages, choices(automated));
     DraftStep.Condition run = new DraftStep.Condition(answer + " == 'run'");
     steps.add(
         automated.steps.size() == 1
             ? automated.steps.getFirst().set("when", run)
             : Forms.group(title, run.text(), automated.steps));
+    if (automated.checking.isPresent()) {
+      List<DraftStep> judge = new ArrayList<>();
+      String question = draft.text("draft.ask.checkFailed", title);
+      forms.decide(judge, line, around.title(), Forms.paragraphs(List.of(question, around.following())), List.of("continue", "stop"));
+      String failed = "steps." + automated.checking.get() + ".exitCode.orValue(0) == " + Checks.FAILED;
+      steps.add(Forms.group(draft.text("draft.title.checkFailed"), failed, judge));
+    }
   }
 
   private String question(AutomatedCommands automated, String commands) {
@@ -196,6 +285,12 @@ final class BlockSteps {
         || DraftScript.ACCOUNT_TOOL.matcher(commands).find()) {
       text.add(draft.text("draft.ask.target", DraftText.of("target.name")));
     }
+    text.add(draft.text("draft.ask.command"));
+    return String.join("\n", text);
+  }
+
+  private String repeated(AutomatedCommands automated) {
+    List<String> text = new ArrayList<>();
     if (!automated.setUp.isEmpty()) {
       text.add(draft.text("draft.ask.setUp"));
       automated.setUp.forEach(
@@ -207,7 +302,6 @@ final class BlockSteps {
                               "<steps\\.[\\w.]*?(?:var_)?(\\w+)\\.(?:value|orValue)\\([\\w.]*\\)>",
                               "<$1>")));
     }
-    text.add(draft.text("draft.ask.command"));
     return String.join("\n", text);
   }
 

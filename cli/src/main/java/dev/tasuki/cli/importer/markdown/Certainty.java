@@ -1,5 +1,12 @@
 package dev.tasuki.cli.importer.markdown;
 
+import dev.tasuki.cli.importer.shell.ShellStatement;
+import dev.tasuki.cli.importer.shell.SecretReads;
+import dev.tasuki.cli.importer.command.ShellWords;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.shell.CommandLines;
@@ -18,7 +25,8 @@ import java.util.regex.Pattern;
 
 /**
  * Knows whether the machine, user, folder and environment of the next command are still those of
- * the runner. What it finds in prose can only make a command manual, and never lets one run.
+ * the runner. A machine is certain only if the author has named it, or if it makes no difference.
+ * What is found in prose can only make a command manual, and never lets one run.
  */
 final class Certainty {
   private static final String MACHINE = "(?:node|host|server|machine|instance)s?\\b";
@@ -26,12 +34,12 @@ final class Certainty {
       Pattern.compile(
           "(?i)\\bssh\\s(?:in|on)?\\s?to\\b|\\blog\\s?(?:in|on)\\s?to\\s(?:\\S+\\s){0,3}"
               + MACHINE
-              + "|\\bbastion\\b|踏み台|(?:ノード|サーバー?|ホスト|インスタンス)\\S{0,8}[にへ]\\s?(?:ssh|ログイン)");
+              + "|\\b(?:on|from|(?:in)?to)\\s(?:the|an?|your)\\s(?:\\S+\\s)?bastion\\b|踏み台\\S{0,6}(?:で|から|に(?!な)|へ)|(?:ノード|サーバー?|ホスト|インスタンス)\\S{0,8}[にへ]\\s?(?:ssh|ログイン)");
   private static final Pattern ELSEWHERE =
       Pattern.compile(
           "(?i)\\bon\\s(?:the|each|every|an?|all)\\s(?:\\S+\\s){0,2}"
               + MACHINE
-              + "|(?:ノード|サーバー?|ホスト|インスタンス)上?で");
+              + "|\\bbastion\\b|(?:ノード|サーバー?|ホスト|インスタンス)上?で");
   private static final Pattern INLINE = Pattern.compile("`([^`\\n]+)`");
   private static final Pattern CONSOLE =
       Pattern.compile("(?s).*\\b(?:psql|mysql|mariadb|mongo(?:sh)?|cqlsh|redis-cli|sqlite3)\\b.*");
@@ -48,7 +56,26 @@ final class Certainty {
   private static final Pattern SETS =
       Pattern.compile(ShellCode.START + "(?:export|unset|source|\\.|eval|alias|umask)\\h");
 
+  private static final Pattern CLONES =
+      Pattern.compile("git\\h+clone(?:\\h+-(?:b|-branch|-depth)\\h\\S+|\\h+-\\S+)*\\h+\\S+[/:]([\\w.-]+?)(?:\\.git)?(?:\\h+(\\w[\\w.-]*))?");
+  private static final Pattern TEMPORARY = Pattern.compile("(?:(\\w+)=|cd\\h+)\"?\\$\\(mktemp -d\\)\"?");
+
   private final Draft draft;
+  private final boolean named;
+
+  /** The variables whose values must stay in a person's shell. */
+  private final Map<String, Cause> personal = new TreeMap<>();
+
+  /** The automated statements whose effect a person could not get by typing them again. */
+  private final List<String> unrepeatable = new ArrayList<>();
+
+  /** The folders that scripts have made, as a {@code cd} names them. */
+  private final Set<String> made = new HashSet<>();
+
+  private final Set<String> functions = new HashSet<>();
+  private boolean inOwnFolder;
+  private int sectionLine;
+
   private final Deque<Cause> sessions = new ArrayDeque<>();
   private final Map<Loss, Cause> lost = new TreeMap<>();
   private final Set<String> reported = new LinkedHashSet<>();
@@ -56,8 +83,9 @@ final class Certainty {
   private enum Loss {
     MACHINE,
     ENVIRONMENT,
-    /** Matters only to commands that work on the machine itself, unlike kubectl. Likewise next. */
+    /** This and the next ones do not matter to a portable command. */
     HOST,
+    VARIABLES,
     FOLDER,
     /** Documents often leave out the {@code cd} after {@code git clone}. */
     CLONE
@@ -65,31 +93,106 @@ final class Certainty {
 
   private record Cause(int line, String words) {}
 
-  Certainty(Draft draft) {
+  /**
+   * Begins a document. A sign of another machine holds for all of it, since it may come late.
+   *
+   * @param named whether the author has said that its commands are for the draft's runner
+   */
+  Certainty(Draft draft, String document, boolean named) {
     this.draft = draft;
+    this.named = named;
+    List<String> lines = named ? document.lines().toList() : List.of();
+    for (int at = 0; at < lines.size(); at++) {
+      int line = at + 1;
+      String text = lines.get(at);
+      Stream.of(LOGIN, ELSEWHERE)
+          .flatMap(sign -> sign.matcher(text).results())
+          .forEach(found -> lose(Loss.HOST, line, found.group()));
+      ShellStatement.foreignPrompt(List.of(text))
+          .filter(prompt -> prompt.contains("@"))
+          .ifPresent(prompt -> lose(Loss.HOST, line, prompt));
+    }
+  }
+
+  /** Whether a person types the next command where the scripts run. */
+  boolean isOnRunner() {
+    return named && !inSession() && !lost.containsKey(Loss.MACHINE) && !lost.containsKey(Loss.HOST);
+  }
+
+  boolean inSession() {
+    return !sessions.isEmpty();
   }
 
   /** No shell command is typed into the console of a database, so that ends with its section. */
   void beginSection(int line, String title) {
     sessions.removeIf(session -> CONSOLE.matcher(session.words()).matches());
+    sectionLine = line;
     read(line, title);
   }
 
   /** Takes a heading, a paragraph or a comment. */
   void read(int line, String prose) {
     LOGIN.matcher(prose).results().forEach(found -> lose(Loss.MACHINE, line, found.group()));
-    ELSEWHERE.matcher(prose).results().forEach(found -> lose(Loss.HOST, line, found.group()));
-    INLINE
-        .matcher(prose)
-        .results()
-        .map(found -> found.group(1))
-        .filter(code -> code.contains(" "))
-        .forEach(code -> byHand(line, code));
-    prose
-        .lines()
-        .map(one -> one.replaceFirst("^\\h*(?:[-*+$]|\\d+\\.)?\\h*", ""))
-        .filter(CommandLines::isCommand)
-        .forEach(code -> byHand(line, code));
+  }
+
+  /** What a text may ask a person to type. */
+  static List<String> commandsIn(String prose) {
+    return Stream.concat(
+            INLINE.matcher(prose).results().map(found -> found.group(1)).filter(code -> code.contains(" ")),
+            prose
+                .lines()
+                .map(one -> one.replaceFirst("^\\h*(?:[-*+$]|\\d+\\.)?\\h*", ""))
+                .filter(CommandLines::isCommand))
+        .toList();
+  }
+
+  /** Takes a statement that a script runs. */
+  void automated(String statement) {
+    ShellNames.function(statement).ifPresent(functions::add);
+    personal.keySet().removeAll(ShellNames.setBy(statement));
+    for (String command : ShellWords.pipelines(statement)) {
+      Optional<String> folder = folderMadeBy(command);
+      folder.ifPresent(made::add);
+      inOwnFolder |= entersOwnFolder(command);
+      if (!named && (folder.isPresent() || inOwnFolder)) {
+        unrepeatable.add(statement);
+      }
+    }
+  }
+
+  private static Optional<String> folderMadeBy(String command) {
+    Matcher clone = CLONES.matcher(command);
+    Matcher temporary = TEMPORARY.matcher(command);
+    if (clone.matches()) {
+      return Optional.of(clone.group(clone.group(2) == null ? 1 : 2));
+    }
+    return temporary.matches() && temporary.group(1) != null
+        ? Optional.of("$" + temporary.group(1))
+        : Optional.empty();
+  }
+
+  private boolean entersOwnFolder(String command) {
+    String folder = command.replaceAll("[\"{}]|^cd\\h+|/$", "");
+    return command.startsWith("cd")
+        && (TEMPORARY.matcher(command).matches()
+            || made.contains(folder)
+            || (inOwnFolder && folder.matches("\\w[\\w/-]*")));
+  }
+
+  /** Whether a statement needs no more of the machine than what earlier scripts have made. */
+  private boolean worksAnywhere(String statement) {
+    List<String> commands = ShellWords.pipelines(statement);
+    Set<String> makes = new HashSet<>();
+    commands.forEach(one -> folderMadeBy(one).ifPresent(folder -> makes.add("cd " + folder)));
+    return PortableCommands.is(statement, inOwnFolder)
+        || commands.stream()
+            .allMatch(
+                one ->
+                    PortableCommands.is(one, inOwnFolder)
+                        || folderMadeBy(one).isPresent()
+                        || entersOwnFolder(one)
+                        || makes.contains(one.replace("\"", ""))
+                        || functions.stream().anyMatch(name -> one.matches(name + "(?:\\h[^|<>(`]*)?")));
   }
 
   /** Takes a prompt that names a machine or a user. */
@@ -105,30 +208,69 @@ final class Certainty {
       lose(Loss.ENVIRONMENT, line, command);
       return;
     }
-    Optional<TerminalCommands.Found> terminal = TerminalCommands.in(command);
+    if (!inSession() && CommandLines.isCommand(command) && (named || !PortableCommands.is(command, false))) {
+      unrepeatable.forEach(draft::leaveToPerson);
+    }
+    boolean inherits = ShellNames.readBy(command).stream().anyMatch(personal::containsKey);
+    for (String name : ShellNames.setBy(command)) {
+      // A form records its answers, and can take neither an array nor a place on another machine.
+      if (inherits || inSession() || CommandValues.namesCredential(name) || SecretReads.in(command)
+          || command.contains(name + "=(") || !PortableCommands.is(command, false)) {
+        personal.put(name, new Cause(line, command));
+      }
+    }
+    // A placeholder may have an apostrophe, and then looks like a redirection before a quote.
+    Optional<TerminalCommands.Found> terminal = TerminalCommands.in(command.replaceAll("<(\\w[^<>\\n']*)'([^<>\\n']*)>", "<$1$2>"));
     if (terminal.filter(found -> found.need() == TerminalCommands.Need.SESSION).isPresent()) {
       sessions.push(new Cause(line, terminal.get().command()));
     } else if (leaves(command)) {
-      sessions.poll();
+      if (sessions.poll() == null && command.matches("(?:exit|logout).*")) {
+        // The document was in a session whose beginning it does not show.
+        lose(Loss.HOST, line, command);
+      }
     } else if (SELECTS.matcher(command).find()) {
       lose(Loss.ENVIRONMENT, line, command);
     } else if (sessions.isEmpty()) {
-      notCarried(line, command);
+      changesShell(line, command);
     }
   }
 
-  /** Takes a command whose effect on the shell later scripts cannot repeat. */
-  void notCarried(int line, String command) {
+  /** Takes a command of an automated statement that later scripts cannot repeat. */
+  void notCarried(int line, String statement, String command) {
+    if (changesShell(line, command)) {
+      unrepeatable.add(statement);
+    }
+  }
+
+  /** Takes an array that a script has set, which no later step can get. */
+  void notCarried(int line, String statement, Set<String> names) {
+    names.forEach(name -> personal.put(name, new Cause(line, statement)));
+    unrepeatable.add(statement);
+  }
+
+  static boolean moves(String command) {
+    return MOVES.matcher(ShellNames.outer(command)).find();
+  }
+
+  private boolean changesShell(int line, String command) {
     String code = ShellNames.outer(command);
+    boolean sets = SETS.matcher(code).find() || ShellNames.function(command).isPresent();
     if (code.matches("(?s)git\\h+clone\\h.*")) {
       lose(Loss.CLONE, line, command);
     }
-    if (MOVES.matcher(code).find()) {
+    if (moves(command)) {
+      inOwnFolder = false;
       lose(Loss.FOLDER, line, command);
     }
-    if (SETS.matcher(code).find() || ShellNames.function(command).isPresent()) {
-      lose(Loss.ENVIRONMENT, line, command);
+    if (sets) {
+      Set<String> names = ShellNames.exportedBy(command);
+      boolean harmless =
+          !names.isEmpty()
+              && SETS.matcher(code).results().count() == 1
+              && names.stream().noneMatch(PortableCommands.SETTINGS.asMatchPredicate());
+      lose(harmless ? Loss.VARIABLES : Loss.ENVIRONMENT, line, command);
     }
+    return sets || moves(command);
   }
 
   static boolean leaves(String command) {
@@ -141,33 +283,53 @@ final class Certainty {
 
   /** Why a command may not be meant for the runner as it is; empty if nothing says so. */
   Optional<String> doubt(String command) {
-    if (!sessions.isEmpty()) {
-      return Optional.of(report("draft.why.session", sessions.getFirst()));
+    // Nobody types kubectl into the container that kubectl has opened in an earlier section.
+    if (command.matches("(?s)(?:kubectl|oc|helm)\\h.*")) {
+      sessions.removeIf(one -> one.line() < sectionLine && one.words().matches("(?s)(?:kubectl|oc|chroot)\\h.*"));
     }
-    boolean remote = command.matches("(?:kubectl|oc|helm|aws)\\h(?s:.*)");
-    boolean files =
-        command.matches(
-            "(?s).*(?:\\h(?:-f|--filename|--values|-k|cp|sync)\\b|[\\h=]\\.|file://|\\h[<>]\\h).*");
-    if (MOVES.matcher(ShellNames.outer(command)).find()) {
+    if (inSession()) {
+      Cause session = sessions.getFirst();
+      return Optional.of(report(session.line() < sectionLine ? "draft.why.openSession" : "draft.why.session", session));
+    }
+    for (String name : ShellNames.readBy(command)) {
+      if (personal.containsKey(name)) {
+        return Optional.of(draft.text("draft.why.personal", name));
+      }
+    }
+    if (CommandLines.isTooLong(command)) {
+      return Optional.empty();
+    }
+    if (moves(command)) {
       lost.remove(Loss.CLONE);
     }
-    if (command.matches("cd\\h+[/~][^;|]*") && lost.keySet().equals(Set.of(Loss.FOLDER))) {
-      lost.clear();
+    if (named && command.matches("cd\\h+[/~][^;|]*")) {
+      lost.remove(Loss.FOLDER);
     }
+    boolean portable = PortableCommands.is(command, false);
     for (Map.Entry<Loss, Cause> one : lost.entrySet()) {
       String key =
           switch (one.getKey()) {
             case MACHINE -> "draft.why.machine";
             case ENVIRONMENT -> "draft.why.environment";
-            case HOST -> remote && !files ? "" : "draft.why.machine";
+            case HOST -> portable ? "" : "draft.why.machine";
+            case VARIABLES -> portable || !(named || inOwnFolder) ? "" : "draft.why.environment";
             case CLONE -> command.matches("(?s)git\\h+(?!clone|-C).*") ? "draft.why.folder" : "";
-            case FOLDER -> remote && !files ? "" : "draft.why.folder";
+            case FOLDER -> portable || !(named || worksAnywhere(command)) ? "" : "draft.why.folder";
           };
       if (!key.isEmpty()) {
         return Optional.of(report(key, one.getValue()));
       }
     }
     return Optional.empty();
+  }
+
+  /** The reason, if a command needs a certain machine and nobody has said which. */
+  Optional<String> unknownMachine(String command) {
+    if (named || worksAnywhere(command)) {
+      return Optional.empty();
+    }
+    reported.add(draft.text("draft.todo.runner"));
+    return Optional.of(draft.text("draft.why.noRunner"));
   }
 
   private String report(String key, Cause cause) {

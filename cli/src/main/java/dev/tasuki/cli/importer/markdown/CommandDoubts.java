@@ -1,5 +1,6 @@
 package dev.tasuki.cli.importer.markdown;
 
+import dev.tasuki.cli.importer.shell.SimpleCommand;
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.draft.ShellQuoting;
@@ -24,7 +25,7 @@ final class CommandDoubts {
 
   private static final Pattern UNKNOWN_PLACEHOLDER =
       Pattern.compile(
-          "(?<=[\\h=/-])\\[-?\\p{L}[\\p{L}\\w\\h-]{3,}]|YYYYMM|\\{\\{\\h*(?!end|else|range|json|if|index)\\p{L}[^{}]*}}|/path/to/|\\$\\{\\{");
+          "(?<=[\\h=/-])\\[-?\\p{L}[\\p{L}\\w\\h-]{3,}]|YYYYMM|\\{\\{\\h*(?!end|else|range|json|if|index)\\p{L}[^{}]*}}|(?<=[\\h/])[a-z]+[-_]name(?!\\S)|/path/to/|\\$\\{\\{");
   private static final Pattern CAPITALS =
       Pattern.compile(
           "(?<!-X\\h|-s\\h|--request\\h|<<\\h|-e\\h)(?<=[\\h=/@:])[A-Z][A-Z_-]{2,}[A-Z0-9](?=[\\s/@:]|$)"
@@ -42,12 +43,48 @@ final class CommandDoubts {
       Pattern.compile(
           "(?s)((?:kubectl|oc)\\h[^|;\\n]*?)\\h-(?:it|ti)(\\h[^|;]*?(?<=\\s)--\\s+)(\\S+\\h.*)");
 
+  /** These ask for a password at the terminal, whatever their input is. */
+  private static final Pattern ASKS_SECRET =
+      Pattern.compile(
+          ".* --(?:ask|prompt|interactive)(?![\\w-]*=(?:false|never))\\b.*|ansible\\S*(?: .*)? (?:-[kK]+|\\S*@prompt)(?: .*)?"
+              + "|(?:mysql|mariadb|mongo)\\w*(?: .*)? (?:-p|--password)(?: -.*)?|(?:mysql|mariadb).* -p .*|(?:psql|pg_\\w+).* -W\\b.*"
+              + "|ssh(?: -[ilopJ] \\S+| -\\S+)* -t.*|ssh-copy-id.*|ssh-keygen(?!.* -[NRFly]).*|su .*|kinit(?!.* -k).*"
+              + "|curl.* (?:-u|--user) [^\\s:$]+(?: .*)?|htpasswd(?!.* -\\w*[bi]).*|ansible-vault(?!.*-file).*");
+
+  /** These ask for a confirmation or a value, unless an option or their input answers. */
+  private static final Pattern ASKS =
+      Pattern.compile(
+          "(?!.* (?:-[a-z]?y[a-z]?|--(?:yes|assume-?yes|force|confirm|skip-confirmation|non-?interactive|no-?input|batch|dry-run))\\b)"
+              + "(?:(?:apt(?:-get)?|yum|dnf|zypper)(?: -\\S+)* (?:(?:re)?install|remove|erase|purge|autoremove|\\S*upgrade|downgrade)"
+              + "|(?:yum|dnf) update|add-apt-repository|do-release-upgrade|kubeadm upgrade apply|pip3? uninstall|ufw (?:enable|reset|delete \\d+)"
+              + "|(?!.* -[a-z]*f[a-z]*\\b)(?:kubeadm reset|(?:docker|podman) \\w+ prune|docker.compose rm|cf delete\\S*|[lv][vg](?:remove|reduce)|e2fsck|fsck)"
+              + "|(?!.* (?:-q|--quiet))gcloud.* (?:delete|deploy|upgrade|resize|failover|restart|restore|patch)|az.* (?:delete|upgrade)"
+              + "|velero.* (?:delete|uninstall)|argocd \\w+ delete|(?!.* (?:-s|--silent))flux (?:delete|uninstall)|istioctl (?:install|uninstall|upgrade)"
+              + "|heroku \\S*(?:destroy|reset|restore)|gh \\w+ delete|pulumi (?:up|destroy|refresh)|cdk (?:deploy|destroy)|terra\\w+ force-unlock(?! -force)"
+              + "|(?:rm|cp|mv) -\\w*[iI]\\w*|adduser|parted(?!.* (?:-s|-l|print))|gpg.* --(?:\\S*gen\\S*|edit-key)|openssl req(?!.* -(?:subj|config|in)\\b)"
+              + "|certbot(?!.* -n\\b) (?:certonly|run|delete|revoke|--nginx|--apache)|vault operator unseal$|.* (?:createsuperuser|changepassword)|\\S+_secure_installation)(?: .*)?");
+
+  /** A redirection without a file, or a bracket where the shell takes none. */
+  private static final Pattern BROKEN =
+      Pattern.compile("(?m)[<>]\\h*(?:$|[|;)])|\\h<\\h+<(?!\\()|\\A[^(]*\\)(?![\\s\\S]*\\besac\\b)|\\h\\w+\\((?!\\))"
+          + "|\\w(?<!\\b(?:if|then|do|else|elif|while|until|for|in|time))\\h+\\((?!\\))|\\h<\\p{L}+(?:\\h\\p{L}+)+\\h*$");
+
   private CommandDoubts() {}
+
+  private static Optional<String> asking(String statement) {
+    for (SimpleCommand command : SimpleCommand.in(statement)) {
+      String line = command.line().replaceFirst("^sudo(?: -u \\S+| -\\S+| \\w+=\\S*)* ", "").replaceFirst("^\\S*/", "");
+      if (ASKS_SECRET.matcher(line).matches() || (!command.fed() && ASKS.matcher(line).matches())) {
+        return Optional.of(line);
+      }
+    }
+    return Optional.empty();
+  }
 
   /** {@code kubectl exec -it} needs no terminal if the command that it runs needs none. */
   static String withoutTerminal(String command) {
     Matcher exec = EXEC.matcher(command);
-    return exec.matches() && TerminalCommands.in(exec.group(3)).isEmpty()
+    return exec.matches() && TerminalCommands.in(exec.group(3)).isEmpty() && asking(exec.group(3)).isEmpty()
         ? exec.group(1) + exec.group(2) + exec.group(3)
         : command;
   }
@@ -63,6 +100,13 @@ final class CommandDoubts {
               ? draft.text("draft.why.endless", shown)
               : draft.text("draft.why.terminal", shown));
     }
+    Optional<String> asking = asking(command);
+    if (asking.isPresent()) {
+      return Optional.of(draft.text("draft.why.asks", shown(asking.get())));
+    }
+    if (!DraftText.credentials(command).stream().allMatch(one -> one.matches("[\\w./+=:@%^!#*?~-]+"))) {
+      return Optional.of(draft.text("draft.why.secret"));
+    }
     if (ENDLESS.matcher(code).find()) {
       return Optional.of(draft.text("draft.why.endless", shown(command)));
     }
@@ -73,7 +117,7 @@ final class CommandDoubts {
       return Optional.of(draft.text("draft.why.selects"));
     }
     if (Certainty.leaves(command)
-        || CommandLines.isProse(command)
+        || CommandLines.isProse(command) || BROKEN.matcher(code).find()
         || (ShellNames.readsArguments(command) && ShellNames.function(command).isEmpty())
         || (!command.startsWith("echo") && INCOMPLETE.matcher(code).find())) {
       return Optional.of(draft.text("draft.why.unclear"));

@@ -34,6 +34,14 @@ final class CommandValues {
   private static final Pattern CAPITAL_NAME =
       Pattern.compile("(?<=[\\h/]|--namespace=)[A-Z][A-Z_-]*[A-Z](?=[\\s)]|$|-[a-z])");
 
+  /** Stands in for a value, to see whether a literal in its place would be masked. */
+  private static final String PROBE = "probe-value9";
+
+  private static final Pattern CREDENTIAL =
+      Pattern.compile(
+          "(?i)(?!.*(?:name|id|arn|file|path|ttl)$)(?:.*(?:token|passw|パスワード|トークン).*"
+              + "|.*(?:(?<!by)pass|_pwd?|database.?ur[il]|dsn|connection.?string))");
+
   private final Draft draft;
   private final String id;
   private final Map<String, Object> fields = new LinkedHashMap<>();
@@ -67,7 +75,7 @@ final class CommandValues {
                 found ->
                     Matcher.quoteReplacement(
                         isPlaceholder(command, quoting, found)
-                            ? value.apply(PlaceholderSyntax.name(found), "")
+                            ? value.apply(nameAt(PlaceholderSyntax.name(found), command, found), "")
                             : found.group()));
     int own =
         text.matches("(?s)(?:\\w+=\\$\\()?kubectl\\h.*")
@@ -76,6 +84,33 @@ final class CommandValues {
     return ShellCode.replaced(
             text.substring(0, own), CAPITAL_NAME, found -> value.apply(found.group(), ""))
         + text.substring(own);
+  }
+
+  /** Whether a name says that its value is a credential, and not the name of a stored one. */
+  static boolean namesCredential(String name) {
+    return CREDENTIAL.matcher(name).matches()
+        || (DraftText.namesSecret(name) && !name.matches("(?i)(?:(?:my|the|your|tls|pull).?)?secret"));
+  }
+
+  /** The name under which a variable that nothing sets is asked for. */
+  static String variable(String name, String command) {
+    return Pattern.compile("\\$\\{" + name + "}|\\$" + name + "\\b")
+        .matcher(command)
+        .results()
+        .map(found -> nameAt(name, command, found))
+        .filter(CommandValues::namesCredential)
+        .findFirst()
+        .orElse(name);
+  }
+
+  /** Where a command takes a credential, its value is one, whatever the document calls it. */
+  private static String nameAt(String name, String command, MatchResult found) {
+    String before = command.substring(0, found.start());
+    if (namesCredential(name) || DraftText.masked(before + PROBE + command.substring(found.end())).contains(PROBE)) {
+      return name;
+    }
+    String key = before.replaceFirst("(?s).*?(\\w*)\\W*\\z", "$1");
+    return key.matches("[A-Z_]+") && namesCredential(key) ? key : name + "-password";
   }
 
   private static boolean isPlaceholder(String command, ShellQuoting quoting, MatchResult found) {
@@ -92,7 +127,7 @@ final class CommandValues {
 
   /** The text that stands for a value. It is asked for, unless the run was started with it. */
   String value(String name, String given) {
-    if (DraftText.namesSecret(name)) {
+    if (namesCredential(name)) {
       return DraftScript.secret(name);
     }
     String field =

@@ -1,5 +1,6 @@
 package dev.tasuki.cli.importer.markdown;
 
+import java.util.ArrayList;
 import static dev.tasuki.cli.importer.draft.DraftStep.map;
 
 import dev.tasuki.cli.importer.draft.Draft;
@@ -13,6 +14,9 @@ import java.util.stream.Collectors;
 record Forms(Draft draft) {
   static final List<String> WITHOUT_RUN = List.of("done", "skip", "stop");
 
+  /** So much of a command fits on a page beside its question. */
+  private static final int REPEATED = 800;
+
   /**
    * Adds a form, after as many pages as its text needs, and returns its id.
    *
@@ -20,7 +24,11 @@ record Forms(Draft draft) {
    */
   String ask(
       List<DraftStep> steps, String id, String title, String text, Map<String, Object> fields) {
-    List<String> pages = Draft.pages(DraftText.masked(text));
+    return ask(steps, id, title, Draft.pages(DraftText.masked(text)), fields);
+  }
+
+  private String ask(
+      List<DraftStep> steps, String id, String title, List<String> pages, Map<String, Object> fields) {
     String shown = DraftText.line(DraftText.masked(title), 100);
     for (int i = 1; i < pages.size(); i++) {
       steps.add(
@@ -32,14 +40,31 @@ record Forms(Draft draft) {
     return steps.getLast().id();
   }
 
+  /** The pages of a text with a command. If there are several, the last has the command again. */
+  static List<String> about(String text, String command, String question) {
+    List<String> whole = Draft.pages(DraftText.masked(paragraphs(List.of(text, question))));
+    if (whole.size() == 1) {
+      return whole;
+    }
+    String masked = DraftText.masked(command);
+    String shown = masked.length() <= REPEATED ? masked : DraftText.line(masked, REPEATED);
+    List<String> pages = new ArrayList<>(Draft.pages(DraftText.masked(text)));
+    pages.addAll(Draft.pages("```\n" + shown + "\n```\n\n" + question));
+    return pages;
+  }
+
+  String decide(List<DraftStep> steps, int line, String title, String text, Object choices) {
+    return decide(steps, line, title, Draft.pages(DraftText.masked(text)), choices);
+  }
+
   /**
    * Adds a form that can end the run, and returns the expression of its answer.
    *
    * @param choices a list, or the expression of one
    */
-  String decide(List<DraftStep> steps, int line, String title, String text, Object choices) {
+  String decide(List<DraftStep> steps, int line, String title, List<String> pages, Object choices) {
     Map<String, Object> next = map("next", map("type", "string", "choices", choices));
-    String answer = "steps." + ask(steps, "line" + line, title, text, next) + ".next";
+    String answer = "steps." + ask(steps, "line" + line, title, pages, next) + ".next";
     String message = draft.text("draft.finish.stopped", String.valueOf(line));
     steps.add(
         new DraftStep()

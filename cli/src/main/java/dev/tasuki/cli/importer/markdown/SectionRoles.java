@@ -1,5 +1,6 @@
 package dev.tasuki.cli.importer.markdown;
 
+import java.util.Optional;
 import dev.tasuki.cli.importer.draft.NotUnderstoodException;
 import dev.tasuki.cli.importer.markdown.Part.Section;
 import java.util.HashMap;
@@ -8,13 +9,20 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What the author has said about the sections of a document. */
+/** What the author has said about the sections of a document, and about their machine. */
 public final class SectionRoles {
   private static final Pattern NUMBERED =
       Pattern.compile(
           "(?i)\\h*(?:(?:step|手順|ステップ)\\h*\\p{Nd}|\\p{Nd}+(?:[.-]\\p{Nd}+)*[.)．）:]|[①-⑳])");
 
+  private static final Pattern CONDITIONAL =
+      Pattern.compile(
+          "(?i)\\b(?:roll(?:ing)?.?back|back.?out|revert|undo|abort|troubleshoot|recover|restor|fall.?back|escalat|emergenc"
+              + "|fail(?:s|ed|ure)|error|problem|issue|option|alternativ|uninstall|tear.?down|(?:if|when|unless|only|in case)\\b)"
+              + "|切り?戻|ロールバック|元に戻|トラブル|復旧|リカバリ|失敗|異常|障害|エラー|緊急|場合|とき|任意|必要に応じ|オプション");
+
   private final Map<Integer, Role> byLine = new HashMap<>();
+  private Optional<String> runner = Optional.empty();
 
   /** How a section takes part in a run. */
   public enum Role {
@@ -30,6 +38,21 @@ public final class SectionRoles {
 
   static boolean isNumbered(String text) {
     return NUMBERED.matcher(text).lookingAt();
+  }
+
+  /** Whether a heading may be for certain cases only, although it has a number. */
+  static boolean isConditional(String title) {
+    return CONDITIONAL.matcher(title).find();
+  }
+
+  /** The runner that the commands are meant for; empty if nobody has said. */
+  public Optional<String> runner() {
+    return runner;
+  }
+
+  public SectionRoles on(String name) {
+    runner = Optional.of(name);
+    return this;
   }
 
   public void set(Section section, Role role) {

@@ -20,7 +20,9 @@ public final class SectionSteps {
   private final Forms forms;
   private final BlockSteps blocks;
   private final Certainty certainty;
-  private final SectionRoles roles;
+  private final Overviews overviews;
+ private final List<Part.Prose> announced = new ArrayList<>();
+ private final SectionRoles roles;
   private final Section root;
   private final Section wanted;
   private final List<String> leftOut = new ArrayList<>();
@@ -37,13 +39,18 @@ public final class SectionSteps {
     this.root = root;
     this.wanted = wanted;
     forms = new Forms(draft);
-    certainty = new Certainty(draft);
+    certainty = new Certainty(draft, text, roles.runner().isPresent());
+ overviews = new Overviews(text, root);
     blocks = new BlockSteps(draft, text, certainty);
   }
 
   public DraftBody read() {
     draft.head().requireReview();
     List<DraftStep> steps = inside(root, "", false);
+    if (!announced.isEmpty()) {
+      String text = Forms.paragraphs(List.of(draft.text("draft.ask.remaining"), text(announced)));
+      forms.decide(steps, announced.getFirst().line(), draft.text("draft.title.remaining"), text, Forms.WITHOUT_RUN);
+    }
     if (!steps.isEmpty()) {
       steps.addFirst(
           draft
@@ -66,7 +73,10 @@ public final class SectionSteps {
   private List<DraftStep> inside(Section section, String path, boolean inSequence) {
     List<DraftStep> steps = new ArrayList<>();
     List<Part.Prose> unread = new ArrayList<>();
-    List<Part> parts = section.parts();
+    List<Part.Prose> overview = overviews.of(section);
+    announced.addAll(overview);
+    List<Part> parts = new ArrayList<>(section.parts());
+    overview.forEach(item -> parts.replaceAll(part -> part.line() == item.line() ? item : part));
     String title = section.title().isEmpty() ? place(Math.max(1, section.line())) : section.title();
     String reminder = "";
     certainty.beginSection(section.line(), section.title());
@@ -75,7 +85,7 @@ public final class SectionSteps {
         case Part.Hidden hidden ->
             leftOut.add(draft.text("draft.leftOut.hidden", place(hidden.line())));
         case Part.Prose prose -> {
-          certainty.read(prose.line(), prose.text());
+          blocks.read(prose.line(), prose.text());
           unread.add(prose);
           reminder = excerpt(prose.text());
         }
@@ -109,7 +119,9 @@ public final class SectionSteps {
 
   private void show(List<DraftStep> steps, String title, String path, List<Part.Prose> unread) {
     if (!unread.isEmpty()) {
-      String text = Forms.paragraphs(List.of(path, text(unread), draft.text("draft.ask.prose")));
+      boolean overview = unread.stream().anyMatch(announced::contains);
+      String question = overview ? draft.text("draft.ask.overview") : draft.text("draft.ask.prose");
+      String text = Forms.paragraphs(List.of(path, text(unread), question));
       forms.decide(steps, unread.getFirst().line(), title, text, Forms.WITHOUT_RUN);
       unread.clear();
     }
@@ -137,13 +149,14 @@ public final class SectionSteps {
     // A section with one form needs no second one to be skipped.
     boolean asksItself =
         section.sections().isEmpty() && own.stream().filter(DraftStep::finishes).count() == 1;
-    if (sequence || leadsThere || whole || numbered || asksItself) {
+    boolean conditional = SectionRoles.isConditional(section.title());
+    if (sequence || leadsThere || whole || (!conditional && (numbered || asksItself))) {
       steps.addAll(own);
       return;
     }
     String text =
         Forms.paragraphs(
-            List.of(draft.text("draft.ask.section", below(path, section)), beginning(section)));
+            List.of(draft.text("draft.ask.section", below(path, section)), beginning(section), draft.text("draft.ask.sectionHint")));
     String id =
         forms.ask(
             steps,

@@ -1,5 +1,7 @@
 package dev.tasuki.cli.importer.markdown;
 
+import java.util.Map;
+import java.util.HashMap;
 import dev.tasuki.cli.importer.shell.SecretReads;
 import dev.tasuki.cli.importer.shell.ShellNames;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.regex.Pattern;
  */
 final class ShellHistory {
   private static final String FOLDER = "PWD";
+  private static final Pattern ELSEWHERE = Pattern.compile("(?s)cd\\h+[/~].*");
   private static final Pattern LOADS = Pattern.compile("(?s)(?:source|\\.)\\h.*");
   private static final Pattern OPTION =
       Pattern.compile("(?:set\\h+[-+]a|umask\\h+\\d+|unset\\h[\\w\\h]+|deactivate)\\h*(?:#.*)?");
@@ -24,6 +27,9 @@ final class ShellHistory {
 
   private final List<Line> lines = new ArrayList<>();
   private final Set<String> exported = new HashSet<>();
+
+  /** For each script, the statement of the document that has set each variable. */
+  private final Map<String, String> statements = new HashMap<>();
 
   /**
    * A line to repeat.
@@ -57,16 +63,41 @@ final class ShellHistory {
   }
 
   /** Keeps a variable whose value a script has computed. */
-  void keep(String name, String value, boolean export, String step) {
+  void keep(String name, String value, boolean export, String step, String statement) {
+    statements.put(step + name, statement);
     if (export) {
       exported.add(name);
     }
     lines.add(new Line(name + "=" + value, Set.of(name), step));
   }
 
-  /** A person has given these variables other values. */
-  void forget(Set<String> names) {
-    names.forEach(name -> lines.add(new Line("", Set.of(name), "")));
+  /** The statement that has computed a line's value; empty if the line can be typed again. */
+  Optional<String> computedBy(Line line) {
+    return line.sets().stream().findFirst().map(name -> statements.get(line.step() + name));
+  }
+
+  /** A person has typed a command, which may replace what scripts have set. */
+  void forget(String command) {
+    ShellNames.setBy(command).forEach(name -> lines.add(new Line("", Set.of(name), "")));
+    if (Certainty.moves(command)) {
+      lines.add(new Line("", Set.of(FOLDER), ""));
+    }
+  }
+
+  /** The lines that a person's shell lacks for a command. */
+  List<Line> lackedFor(String command) {
+    Set<String> implied = new HashSet<>(exported);
+    if (PortableCommands.is(command, false)) {
+      implied.removeIf(PortableCommands.SETTINGS.asMatchPredicate().negate());
+    } else if (!ELSEWHERE.matcher(command).matches()) {
+      implied.add(FOLDER);
+    }
+    return neededBy(List.of(command), implied).stream()
+        .filter(
+            line ->
+                lines.subList(lines.lastIndexOf(line), lines.size()).stream()
+                    .noneMatch(later -> later.text().isEmpty() && later.sets().equals(line.sets())))
+        .toList();
   }
 
   boolean knows(String name) {
@@ -103,6 +134,14 @@ final class ShellHistory {
 
   /** The lines that a script needs, in their order. */
   List<Line> neededBy(List<String> commands) {
+    Set<String> implied = new HashSet<>(exported);
+    if (!ELSEWHERE.matcher(commands.getFirst()).matches()) {
+      implied.add(FOLDER);
+    }
+    return neededBy(commands, implied);
+  }
+
+  private List<Line> neededBy(List<String> commands, Set<String> implied) {
     Set<String> wanted = new HashSet<>();
     for (String command : commands.reversed()) {
       if (ASSIGNS.matcher(ShellNames.outer(command).strip()).matches() && command.contains("=")) {
@@ -110,8 +149,7 @@ final class ShellHistory {
       }
       wanted.addAll(words(command));
     }
-    wanted.addAll(exported);
-    wanted.add(FOLDER);
+    wanted.addAll(implied);
     boolean all = lines.stream().anyMatch(line -> line.sets().isEmpty());
     List<Line> needed = new ArrayList<>();
     // A function reads its variables when it is called, and so needs later lines too.
