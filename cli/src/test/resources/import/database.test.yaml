@@ -10,5 +10,5 @@ cases:
       - { at: byHand3, by: hanako, approve: true }
       - { at: byHand3, by: jiro, answer: {} }
       - { at: line36, by: jiro, answer: { next: done } }
-      - { at: line43, by: jiro, answer: { next: skip } }
+      - { at: section40, by: jiro, answer: { needed: false } }
     expect: { outcome: done, ran: [byHand3] }

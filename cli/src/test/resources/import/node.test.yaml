@@ -16,7 +16,7 @@ cases:
       - { at: run36, by: hanako, approve: true }
       - { at: line37, by: jiro, answer: { next: skip } }
       - { at: line42, by: jiro, answer: { next: skip } }
-      - { at: line47, by: jiro, answer: { next: skip } }
+      - { at: section44, by: jiro, answer: { needed: false } }
     expect:
       outcome: done
       ran: [run32, run36]
@@ -27,4 +27,26 @@ cases:
       - { at: line7, by: jiro, answer: { next: done } }
       - { at: section9, by: jiro, answer: { needed: true } }
       - { at: line14, by: jiro, answer: { next: stop } }
+    expect: { outcome: handed-over, ran: [] }
+  - name: a check that finds nothing leads to a form, and does not hold the run
+    params: { nodeName: n1 }
+    answers:
+      run14: { exitCode: 99 }
+    people:
+      - { at: line7, by: jiro, answer: { next: done } }
+      - { at: section9, by: jiro, answer: { needed: true } }
+      - { at: line14, by: jiro, answer: { next: run } }
+      - { at: run14, by: hanako, approve: true }
+      - { at: check14, by: jiro, answer: { next: continue } }
+      - { at: line24, by: jiro, answer: { next: stop } }
+    expect: { outcome: handed-over, ran: [run14] }
+  - name: a dry run has no result of a check, and asks nothing about it
+    mode: dry-run
+    params: { nodeName: n1 }
+    people:
+      - { at: dryRun, by: jiro, answer: {} }
+      - { at: line7, by: jiro, answer: { next: done } }
+      - { at: section9, by: jiro, answer: { needed: true } }
+      - { at: line14, by: jiro, answer: { next: run } }
+      - { at: line24, by: jiro, answer: { next: stop } }
     expect: { outcome: handed-over, ran: [] }

@@ -61,7 +61,8 @@ public final class ImportCommand extends TerminalCommand {
   @Option(
       names = "--runner",
       paramLabel = "NAME",
-      description = "The runner that the commands are meant for, such as local. Without it, scripts use local, and a Markdown command that depends on its machine is a manual task.")
+      description =
+          "The runner that the commands are meant for, such as local. Without it, scripts use local, and a Markdown command that depends on its machine is a manual task.")
   Optional<String> runner = Optional.empty();
 
   @Option(
@@ -198,7 +199,8 @@ public final class ImportCommand extends TerminalCommand {
         terminal().print(text("cli.import.encoding", file, document.charset().name()) + "\n");
       }
 
-      return new Importer(document, name, group, runner.orElse(Draft.LOCAL_RUNNER), terminal().language())
+      return new Importer(
+              document, name, group, runner.orElse(Draft.LOCAL_RUNNER), terminal().language())
           .drafts(id, this::roles);
     } catch (NotUnderstoodException why) {
       throw new CliException(
@@ -213,7 +215,7 @@ public final class ImportCommand extends TerminalCommand {
   private SectionRoles roles(Part.Section root) {
     holdsSections = true;
     SectionRoles roles = new SectionRoles();
- runner.ifPresent(roles::on);
+    runner.ifPresent(roles::on);
     sequence.forEach(name -> roles.set(root, name, SectionRoles.Role.SEQUENCE));
     choice.forEach(name -> roles.set(root, name, SectionRoles.Role.CHOICE));
     separate.forEach(name -> roles.set(root, name, SectionRoles.Role.SEPARATE));

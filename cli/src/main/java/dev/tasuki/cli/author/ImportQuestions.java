@@ -1,8 +1,7 @@
 package dev.tasuki.cli.author;
 
-import dev.tasuki.cli.importer.markdown.Part;
-import java.util.function.Predicate;
 import dev.tasuki.cli.Terminal;
+import dev.tasuki.cli.importer.markdown.Part;
 import dev.tasuki.cli.importer.markdown.Part.Section;
 import dev.tasuki.cli.importer.markdown.SectionRoles;
 import dev.tasuki.cli.importer.markdown.SectionRoles.Role;
@@ -10,6 +9,7 @@ import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Asks the author, in a terminal, what each section of a document is, and where it runs. */
 record ImportQuestions(Terminal terminal, SectionRoles roles) {
@@ -25,7 +25,9 @@ record ImportQuestions(Terminal terminal, SectionRoles roles) {
     if (roles.runner().isEmpty()
         && root.all().flatMap(one -> one.parts().stream()).anyMatch(Part.Code.class::isInstance)) {
       terminal.show(Text.of("cli.import.where").in(terminal.language()) + "\n");
-      answer("--runner: ", ImportCommand::isRunner).filter(name -> !name.isEmpty()).ifPresent(roles::on);
+      answer("--runner: ", ImportCommand::isRunner)
+          .filter(name -> !name.isEmpty())
+          .ifPresent(roles::on);
     }
   }
 

@@ -93,7 +93,10 @@ public final class Importer {
       for (Part.Section section : root.all().toList()) {
         if (section.line() == 0 || roles.of(section) == SectionRoles.Role.SEPARATE) {
           String own = section.line() == 0 ? id : DraftIds.ofProcedure(id, section.title(), taken);
-          draft(own, roles.runner().orElse(runner), draft -> new SectionSteps(draft, text, root, roles, section).read())
+          draft(
+                  own,
+                  roles.runner().orElse(runner),
+                  draft -> new SectionSteps(draft, text, root, roles, section).read())
               .ifPresent(drafts::add);
         }
       }

@@ -152,7 +152,8 @@ class ImportCommandTest {
                     "--choice=Staging",
                     "--choice=8",
                     "--separate=Restore",
-                    "--omit=History", "--runner=app-hosts")
+                    "--omit=History",
+                    "--runner=app-hosts")
                 .out)
         .contains("Left out: Line 12, the section \"History\"", "\"Restore\", which has a draft");
     assertThat(draft())
@@ -176,6 +177,9 @@ class ImportCommandTest {
   void withoutTheAuthorsWordTheRunAsksBeforeASection() throws IOException {
     assertThat(run(environments(), "--omit=Nowhere").err).contains("no section \"Nowhere\"");
     assertThat(run(environments()).code).isZero();
-    assertThat(draft()).containsSubsequence("when: steps.section2.needed", "make a").contains("--runner").doesNotContain("script.run");
+    assertThat(draft())
+        .containsSubsequence("when: steps.section2.needed", "make a")
+        .contains("--runner")
+        .doesNotContain("script.run");
   }
 }

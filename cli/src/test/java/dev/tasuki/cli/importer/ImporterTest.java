@@ -34,8 +34,7 @@ class ImporterTest {
     DocumentText document =
         DocumentText.of(text.getBytes(StandardCharsets.UTF_8), Optional.empty());
     List<Importer.Imported> drafts =
-        new Importer(document, name, "@sre", "local", Locale.ENGLISH)
-            .drafts("draft", _ -> roles);
+        new Importer(document, name, "@sre", "local", Locale.ENGLISH).drafts("draft", _ -> roles);
     drafts.forEach(one -> assertThat(one.errors()).as(one.draft().text()).isEmpty());
     if (name.endsWith(".md")) {
       // Until its review, a draft must run no script, and a dry run would run a script.read.
@@ -107,7 +106,15 @@ class ImporterTest {
 
   @Test
   void theFormThatDecidesShowsItsCommandAlsoAfterALongText() {
-    String draft = draft("a.md", "```sh\nmake a\n```\n" + "Read. ".repeat(99) + "\n```sh\n" + "make b\n".repeat(90) + "```\n" + "Wait. ".repeat(99));
+    String draft =
+        draft(
+            "a.md",
+            "```sh\nmake a\n```\n"
+                + "Read. ".repeat(99)
+                + "\n```sh\n"
+                + "make b\n".repeat(90)
+                + "```\n"
+                + "Wait. ".repeat(99));
     assertThat(draft).contains("line6Page");
     assertThat(draft.substring(draft.indexOf("id: line6\n"), draft.indexOf("steps.line6.next")))
         .contains("make b", "choices: [run,");

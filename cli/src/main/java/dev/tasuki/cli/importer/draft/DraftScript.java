@@ -61,7 +61,9 @@ public final class DraftScript {
         .replaceAll(
             found -> {
               String value = found.group(1) == null ? "$0" : "<$2>";
-              return quoting.at(found.start()) == ShellQuoting.Context.CODE ? "'" + value + "'" : value;
+              return quoting.at(found.start()) == ShellQuoting.Context.CODE
+                  ? "'" + value + "'"
+                  : value;
             });
   }
 

@@ -1,7 +1,5 @@
 package dev.tasuki.cli.importer.draft;
 
-import java.util.stream.Stream;
-import java.util.function.Predicate;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.values.message.ShortText;
 import java.util.ArrayList;
@@ -9,9 +7,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Text with expressions in it. Each stands between two characters that no imported file keeps, so
@@ -36,12 +36,12 @@ public final class DraftText {
               + "(?![\"']?[$<`"
               + OPEN
               + "]|-)(\"(?:[^\"\\\\\\n]++|\\\\.)++\"|'[^'\\n]+'|[^\\s\"',]+(?=@)"
-              + "|(?:[^\\s\"'`,;&|)\\\\]++|[;&|)\\\\](?=\\w)(?!\\w+=))++)");
+              + "|(?:[^\\s\"'`,;&|)\\\\]++|[;&)\\\\](?=\\w)(?!\\w+=))++)");
 
   /** A variable, a placeholder, a file or a switch, in the place of a credential. */
   private static final Pattern REFERENCE =
       Pattern.compile(
-          "(?s)(?:[$<`【]|\\{[{\\w]|fileb?://|arn:).*|.*(?:(?<![\\w$])\\$\\w|\\$[{(]|["
+          "(?s)(?:[$<`【]|\\{[{\\w]|fileb?://|arn:|\\*{3}).*|.*(?:(?<![\\w$])\\$\\w|\\$[{(]|["
               + OPEN
               + CLOSE
               + "]).*|[@~.]*/[a-z._][a-z\\d._/-]*|(?i:true|false)|[^\\p{L}\\d]*");
@@ -159,7 +159,17 @@ public final class DraftText {
    */
   static String masked(String text, UnaryOperator<String> mark) {
     List<String> names =
-        STORED.matcher(text).results().map(one -> Stream.of(1, 2, 3).map(one::group).filter(Objects::nonNull).findFirst().orElseThrow()).toList();
+        STORED
+            .matcher(text)
+            .results()
+            .map(
+                one ->
+                    Stream.of(1, 2, 3)
+                        .map(one::group)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElseThrow())
+            .toList();
     Predicate<String> kept = value -> names.contains(value) || REFERENCE.matcher(value).matches();
     String named =
         SECRET_VALUE
@@ -181,7 +191,6 @@ public final class DraftText {
           return kept.test(value) ? found : mark.apply(value) + found.substring(value.length());
         });
   }
-
 
   /** The Latin letters and digits of a text as a name in camelCase; empty if it has none. */
   public static String camel(String text) {

@@ -63,7 +63,7 @@ final class AutomatedCommands {
     history.exportFor(setUp).ifPresent(head::add);
     boolean program = origin.written().startsWith("#!");
     boolean judged = !program && !origin.written().contains("$?");
-    
+
     for (String command : commands) {
       String filled = CommandValues.marked(command, values::value);
       // On lines of their own, each command ends the script if it fails, which "a && b" does not.
@@ -72,7 +72,8 @@ final class AutomatedCommands {
       for (int i = 0; i < parts.size(); i++) {
         String one = parts.get(i);
         // A check that guards a change, as in "a && b", still ends the script.
-        boolean check = judged && Checks.is(one) && parts.stream().skip(i + 1L).allMatch(Checks::onlyReads);
+        boolean check =
+            judged && Checks.is(one) && parts.stream().skip(i + 1L).allMatch(Checks::onlyReads);
         supplyVariables(one);
         body.add(check ? Checks.noted(one) : one);
         if (check) {
@@ -145,7 +146,8 @@ final class AutomatedCommands {
     }
     boolean assignment = command.matches("(?s)export\\h+\\w+=.*");
     if (!assignment) {
-      certainty.notCarried(line, statement, command.replaceAll(DraftText.OPEN + ".*?" + DraftText.CLOSE, "…"));
+      certainty.notCarried(
+          line, statement, command.replaceAll(DraftText.OPEN + ".*?" + DraftText.CLOSE, "…"));
     }
     for (String name : ShellNames.setBy(command)) {
       if (command.contains(name + "=(") || !name.matches("[A-Za-z]\\w*")) {

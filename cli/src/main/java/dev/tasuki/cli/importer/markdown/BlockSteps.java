@@ -1,9 +1,6 @@
 package dev.tasuki.cli.importer.markdown;
 
 import dev.tasuki.cli.importer.command.ShellWords;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftOrigin;
 import dev.tasuki.cli.importer.draft.DraftScript;
@@ -16,6 +13,9 @@ import dev.tasuki.cli.importer.shell.ShellNames;
 import dev.tasuki.cli.importer.shell.ShellStatement;
 import dev.tasuki.cli.importer.shell.ShellStatement.Kind;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -138,8 +138,8 @@ final class BlockSteps {
   }
 
   /**
-   * A person reads the result of a check before the next change. And a value that later blocks
-   * need is saved before a command that may fail.
+   * A person reads the result of a check before the next change. And a value that later blocks need
+   * is saved before a command that may fail.
    */
   private boolean needsPause(Unit unit, String next, List<String> block) {
     String last = unit.commands().getLast();
@@ -147,7 +147,10 @@ final class BlockSteps {
         last.contains("$(")
             && ShellNames.setBy(next).isEmpty()
             && ShellNames.setBy(last).stream()
-                .anyMatch(name -> AutomatedCommands.reads(document, name) > AutomatedCommands.reads(String.join("\n", block), name));
+                .anyMatch(
+                    name ->
+                        AutomatedCommands.reads(document, name)
+                            > AutomatedCommands.reads(String.join("\n", block), name));
     return !Checks.onlyReads(next) && (saves || Checks.is(ShellWords.pipelines(last).getLast()));
   }
 
@@ -161,7 +164,10 @@ final class BlockSteps {
         .or(() -> Optional.of(draft.text("draft.why.mixed")).filter(_ -> mixed))
         .or(() -> CommandDoubts.about(draft, command))
         .or(() -> certainty.unknownMachine(command))
-        .or(() -> Optional.of(draft.text("draft.why.neededByHand")).filter(_ -> draft.isLeftToPerson(command)));
+        .or(
+            () ->
+                Optional.of(draft.text("draft.why.neededByHand"))
+                    .filter(_ -> draft.isLeftToPerson(command)));
   }
 
   /** A line that gives the same result again is shown to the person. Any other becomes manual. */
@@ -241,14 +247,20 @@ final class BlockSteps {
       String answer =
           forms.decide(
               steps,
+              "line",
               line,
               around.title(),
               Forms.about(Forms.paragraphs(text), written, question),
               List.of("manual", "skip", "stop"));
-      String task = Forms.paragraphs(List.of(around.path(), around.reminder(), preparation(written), written));
+      String task =
+          Forms.paragraphs(
+              List.of(around.path(), around.reminder(), preparation(written), written));
       for (DraftStep step :
           draft.byHand(
-              new DraftOrigin(origin.number(), place, title, DraftText.readable(task), task), "", true, Map.of())) {
+              new DraftOrigin(origin.number(), place, title, DraftText.readable(task), task),
+              "",
+              true,
+              Map.of())) {
         steps.add(step.set("when", new DraftStep.Condition(answer + " == 'manual'")));
       }
       return;
@@ -257,8 +269,9 @@ final class BlockSteps {
     AutomatedCommands automated =
         new AutomatedCommands(draft, history, certainty, document, origin, line, unit.commands());
     text.add(repeated(automated));
-    List<String> pages = Forms.about(Forms.paragraphs(text), written, question(automated, commands));
-    String answer = forms.decide(steps, line, around.title(), pages, choices(automated));
+    List<String> pages =
+        Forms.about(Forms.paragraphs(text), written, question(automated, commands));
+    String answer = forms.decide(steps, "line", line, around.title(), pages, choices(automated));
     DraftStep.Condition run = new DraftStep.Condition(answer + " == 'run'");
     steps.add(
         automated.steps.size() == 1
@@ -267,8 +280,15 @@ final class BlockSteps {
     if (automated.checking.isPresent()) {
       List<DraftStep> judge = new ArrayList<>();
       String question = draft.text("draft.ask.checkFailed", title);
-      forms.decide(judge, line, around.title(), Forms.paragraphs(List.of(question, around.following())), List.of("continue", "stop"));
-      String failed = "steps." + automated.checking.get() + ".exitCode.orValue(0) == " + Checks.FAILED;
+      forms.decide(
+          judge,
+          "check",
+          line,
+          around.title(),
+          Draft.pages(Forms.paragraphs(List.of(question, around.following()))),
+          List.of("continue", "stop"));
+      String failed =
+          "steps." + automated.checking.get() + ".exitCode.orValue(0) == " + Checks.FAILED;
       steps.add(Forms.group(draft.text("draft.title.checkFailed"), failed, judge));
     }
   }

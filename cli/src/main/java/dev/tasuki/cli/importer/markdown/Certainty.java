@@ -1,27 +1,27 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.shell.ShellStatement;
-import dev.tasuki.cli.importer.shell.SecretReads;
 import dev.tasuki.cli.importer.command.ShellWords;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.regex.Matcher;
-import java.util.stream.Stream;
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.shell.CommandLines;
+import dev.tasuki.cli.importer.shell.SecretReads;
 import dev.tasuki.cli.importer.shell.ShellCode;
 import dev.tasuki.cli.importer.shell.ShellNames;
+import dev.tasuki.cli.importer.shell.ShellStatement;
 import dev.tasuki.cli.importer.shell.TerminalCommands;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Knows whether the machine, user, folder and environment of the next command are still those of
@@ -57,8 +57,10 @@ final class Certainty {
       Pattern.compile(ShellCode.START + "(?:export|unset|source|\\.|eval|alias|umask)\\h");
 
   private static final Pattern CLONES =
-      Pattern.compile("git\\h+clone(?:\\h+-(?:b|-branch|-depth)\\h\\S+|\\h+-\\S+)*\\h+\\S+[/:]([\\w.-]+?)(?:\\.git)?(?:\\h+(\\w[\\w.-]*))?");
-  private static final Pattern TEMPORARY = Pattern.compile("(?:(\\w+)=|cd\\h+)\"?\\$\\(mktemp -d\\)\"?");
+      Pattern.compile(
+          "git\\h+clone(?:\\h+-(?:b|-branch|-depth)\\h\\S+|\\h+-\\S+)*\\h+\\S+[/:]([\\w.-]+?)(?:\\.git)?(?:\\h+(\\w[\\w.-]*))?");
+  private static final Pattern TEMPORARY =
+      Pattern.compile("(?:(\\w+)=|cd\\h+)\"?\\$\\(mktemp -d\\)\"?");
 
   private final Draft draft;
   private final boolean named;
@@ -138,7 +140,11 @@ final class Certainty {
   /** What a text may ask a person to type. */
   static List<String> commandsIn(String prose) {
     return Stream.concat(
-            INLINE.matcher(prose).results().map(found -> found.group(1)).filter(code -> code.contains(" ")),
+            INLINE
+                .matcher(prose)
+                .results()
+                .map(found -> found.group(1))
+                .filter(code -> code.contains(" ")),
             prose
                 .lines()
                 .map(one -> one.replaceFirst("^\\h*(?:[-*+$]|\\d+\\.)?\\h*", ""))
@@ -192,7 +198,8 @@ final class Certainty {
                         || folderMadeBy(one).isPresent()
                         || entersOwnFolder(one)
                         || makes.contains(one.replace("\"", ""))
-                        || functions.stream().anyMatch(name -> one.matches(name + "(?:\\h[^|<>(`]*)?")));
+                        || functions.stream()
+                            .anyMatch(name -> one.matches(name + "(?:\\h[^|<>(`]*)?")));
   }
 
   /** Takes a prompt that names a machine or a user. */
@@ -208,19 +215,26 @@ final class Certainty {
       lose(Loss.ENVIRONMENT, line, command);
       return;
     }
-    if (!inSession() && CommandLines.isCommand(command) && (named || !PortableCommands.is(command, false))) {
+    if (!inSession()
+        && CommandLines.isCommand(command)
+        && (named || !PortableCommands.is(command, false))) {
       unrepeatable.forEach(draft::leaveToPerson);
     }
     boolean inherits = ShellNames.readBy(command).stream().anyMatch(personal::containsKey);
     for (String name : ShellNames.setBy(command)) {
       // A form records its answers, and can take neither an array nor a place on another machine.
-      if (inherits || inSession() || CommandValues.namesCredential(name) || SecretReads.in(command)
-          || command.contains(name + "=(") || !PortableCommands.is(command, false)) {
+      if (inherits
+          || inSession()
+          || CommandValues.namesCredential(name)
+          || SecretReads.in(command)
+          || command.contains(name + "=(")
+          || !PortableCommands.is(command, false)) {
         personal.put(name, new Cause(line, command));
       }
     }
     // A placeholder may have an apostrophe, and then looks like a redirection before a quote.
-    Optional<TerminalCommands.Found> terminal = TerminalCommands.in(command.replaceAll("<(\\w[^<>\\n']*)'([^<>\\n']*)>", "<$1$2>"));
+    Optional<TerminalCommands.Found> terminal =
+        TerminalCommands.in(command.replaceAll("<(\\w[^<>\\n']*)'([^<>\\n']*)>", "<$1$2>"));
     if (terminal.filter(found -> found.need() == TerminalCommands.Need.SESSION).isPresent()) {
       sessions.push(new Cause(line, terminal.get().command()));
     } else if (leaves(command)) {
@@ -285,11 +299,15 @@ final class Certainty {
   Optional<String> doubt(String command) {
     // Nobody types kubectl into the container that kubectl has opened in an earlier section.
     if (command.matches("(?s)(?:kubectl|oc|helm)\\h.*")) {
-      sessions.removeIf(one -> one.line() < sectionLine && one.words().matches("(?s)(?:kubectl|oc|chroot)\\h.*"));
+      sessions.removeIf(
+          one -> one.line() < sectionLine && one.words().matches("(?s)(?:kubectl|oc|chroot)\\h.*"));
     }
     if (inSession()) {
       Cause session = sessions.getFirst();
-      return Optional.of(report(session.line() < sectionLine ? "draft.why.openSession" : "draft.why.session", session));
+      return Optional.of(
+          report(
+              session.line() < sectionLine ? "draft.why.openSession" : "draft.why.session",
+              session));
     }
     for (String name : ShellNames.readBy(command)) {
       if (personal.containsKey(name)) {

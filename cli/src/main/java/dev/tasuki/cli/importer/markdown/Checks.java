@@ -40,7 +40,8 @@ final class Checks {
             && !statement.matches("(?s).*(?:xargs|\\|\\|).*")
             && (assigns
                 || (commands.stream().filter(one -> !one.filters()).count() == 1
-                    && commands.stream().anyMatch(one -> one.line().matches("e?grep .*|.*\\| ?e?grep .*"))));
+                    && commands.stream()
+                        .anyMatch(one -> one.line().matches("e?grep .*|.*\\| ?e?grep .*"))));
     return searches || onlyReads(statement);
   }
 
@@ -49,7 +50,8 @@ final class Checks {
     return commands.stream().anyMatch(Checks::reads)
         && commands.stream().allMatch(one -> one.files().isEmpty())
         && commands.stream()
-            .allMatch(one -> reads(one) || one.filters() || one.line().matches("(?:echo|for)\\b.*"));
+            .allMatch(
+                one -> reads(one) || one.filters() || one.line().matches("(?:echo|for)\\b.*"));
   }
 
   /** None if nothing can be appended to the statement, or if it handles its own failure. */

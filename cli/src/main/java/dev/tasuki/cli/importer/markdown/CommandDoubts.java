@@ -1,6 +1,5 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.shell.SimpleCommand;
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.draft.ShellQuoting;
@@ -8,6 +7,7 @@ import dev.tasuki.cli.importer.shell.CommandLines;
 import dev.tasuki.cli.importer.shell.SecretReads;
 import dev.tasuki.cli.importer.shell.ShellCode;
 import dev.tasuki.cli.importer.shell.ShellNames;
+import dev.tasuki.cli.importer.shell.SimpleCommand;
 import dev.tasuki.cli.importer.shell.TerminalCommands;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -66,14 +66,19 @@ final class CommandDoubts {
 
   /** A redirection without a file, or a bracket where the shell takes none. */
   private static final Pattern BROKEN =
-      Pattern.compile("(?m)[<>]\\h*(?:$|[|;)])|\\h<\\h+<(?!\\()|\\A[^(]*\\)(?![\\s\\S]*\\besac\\b)|\\h\\w+\\((?!\\))"
-          + "|\\w(?<!\\b(?:if|then|do|else|elif|while|until|for|in|time))\\h+\\((?!\\))|\\h<\\p{L}+(?:\\h\\p{L}+)+\\h*$");
+      Pattern.compile(
+          "(?m)[<>]\\h*(?:$|[|;)])|\\h<\\h+<(?!\\()|\\A[^(]*\\)(?![\\s\\S]*\\besac\\b)|\\h\\w+\\((?!\\))"
+              + "|\\w(?<!\\b(?:if|then|do|else|elif|while|until|for|in|time))\\h+\\((?!\\))|\\h<\\p{L}+(?:\\h\\p{L}+)+\\h*$");
 
   private CommandDoubts() {}
 
   private static Optional<String> asking(String statement) {
     for (SimpleCommand command : SimpleCommand.in(statement)) {
-      String line = command.line().replaceFirst("^sudo(?: -u \\S+| -\\S+| \\w+=\\S*)* ", "").replaceFirst("^\\S*/", "");
+      String line =
+          command
+              .line()
+              .replaceFirst("^sudo(?: -u \\S+| -\\S+| \\w+=\\S*)* ", "")
+              .replaceFirst("^\\S*/", "");
       if (ASKS_SECRET.matcher(line).matches() || (!command.fed() && ASKS.matcher(line).matches())) {
         return Optional.of(line);
       }
@@ -84,7 +89,9 @@ final class CommandDoubts {
   /** {@code kubectl exec -it} needs no terminal if the command that it runs needs none. */
   static String withoutTerminal(String command) {
     Matcher exec = EXEC.matcher(command);
-    return exec.matches() && TerminalCommands.in(exec.group(3)).isEmpty() && asking(exec.group(3)).isEmpty()
+    return exec.matches()
+            && TerminalCommands.in(exec.group(3)).isEmpty()
+            && asking(exec.group(3)).isEmpty()
         ? exec.group(1) + exec.group(2) + exec.group(3)
         : command;
   }
@@ -104,7 +111,8 @@ final class CommandDoubts {
     if (asking.isPresent()) {
       return Optional.of(draft.text("draft.why.asks", shown(asking.get())));
     }
-    if (!DraftText.credentials(command).stream().allMatch(one -> one.matches("[\\w./+=:@%^!#*?~-]+"))) {
+    if (!DraftText.credentials(command).stream()
+        .allMatch(one -> one.matches("[\\w./+=:@%^!#*?~-]+"))) {
       return Optional.of(draft.text("draft.why.secret"));
     }
     if (ENDLESS.matcher(code).find()) {
@@ -117,7 +125,8 @@ final class CommandDoubts {
       return Optional.of(draft.text("draft.why.selects"));
     }
     if (Certainty.leaves(command)
-        || CommandLines.isProse(command) || BROKEN.matcher(code).find()
+        || CommandLines.isProse(command)
+        || BROKEN.matcher(code).find()
         || (ShellNames.readsArguments(command) && ShellNames.function(command).isEmpty())
         || (!command.startsWith("echo") && INCOMPLETE.matcher(code).find())) {
       return Optional.of(draft.text("draft.why.unclear"));

@@ -89,7 +89,8 @@ final class CommandValues {
   /** Whether a name says that its value is a credential, and not the name of a stored one. */
   static boolean namesCredential(String name) {
     return CREDENTIAL.matcher(name).matches()
-        || (DraftText.namesSecret(name) && !name.matches("(?i)(?:(?:my|the|your|tls|pull).?)?secret"));
+        || (DraftText.namesSecret(name)
+            && !name.matches("(?i)(?:(?:my|the|your|tls|pull).?)?secret"));
   }
 
   /** The name under which a variable that nothing sets is asked for. */
@@ -106,7 +107,8 @@ final class CommandValues {
   /** Where a command takes a credential, its value is one, whatever the document calls it. */
   private static String nameAt(String name, String command, MatchResult found) {
     String before = command.substring(0, found.start());
-    if (namesCredential(name) || DraftText.masked(before + PROBE + command.substring(found.end())).contains(PROBE)) {
+    if (namesCredential(name)
+        || DraftText.masked(before + PROBE + command.substring(found.end())).contains(PROBE)) {
       return name;
     }
     String key = before.replaceFirst("(?s).*?(\\w*)\\W*\\z", "$1");

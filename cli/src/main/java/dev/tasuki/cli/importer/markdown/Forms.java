@@ -1,11 +1,11 @@
 package dev.tasuki.cli.importer.markdown;
 
-import java.util.ArrayList;
 import static dev.tasuki.cli.importer.draft.DraftStep.map;
 
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftStep;
 import dev.tasuki.cli.importer.draft.DraftText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -28,7 +28,11 @@ record Forms(Draft draft) {
   }
 
   private String ask(
-      List<DraftStep> steps, String id, String title, List<String> pages, Map<String, Object> fields) {
+      List<DraftStep> steps,
+      String id,
+      String title,
+      List<String> pages,
+      Map<String, Object> fields) {
     String shown = DraftText.line(DraftText.masked(title), 100);
     for (int i = 1; i < pages.size(); i++) {
       steps.add(
@@ -54,17 +58,24 @@ record Forms(Draft draft) {
   }
 
   String decide(List<DraftStep> steps, int line, String title, String text, Object choices) {
-    return decide(steps, line, title, Draft.pages(DraftText.masked(text)), choices);
+    return decide(steps, "line", line, title, Draft.pages(DraftText.masked(text)), choices);
   }
 
   /**
    * Adds a form that can end the run, and returns the expression of its answer.
    *
+   * @param kind what its id begins with
    * @param choices a list, or the expression of one
    */
-  String decide(List<DraftStep> steps, int line, String title, List<String> pages, Object choices) {
+  String decide(
+      List<DraftStep> steps,
+      String kind,
+      int line,
+      String title,
+      List<String> pages,
+      Object choices) {
     Map<String, Object> next = map("next", map("type", "string", "choices", choices));
-    String answer = "steps." + ask(steps, "line" + line, title, pages, next) + ".next";
+    String answer = "steps." + ask(steps, kind + line, title, pages, next) + ".next";
     String message = draft.text("draft.finish.stopped", String.valueOf(line));
     steps.add(
         new DraftStep()

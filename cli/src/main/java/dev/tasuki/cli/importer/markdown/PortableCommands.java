@@ -82,7 +82,10 @@ final class PortableCommands {
       return CLIENT.matcher(line).matches();
     }
     boolean remote = CLIENT.matcher(line).matches() || NETWORK.matcher(line).matches();
-    String files = line.startsWith("dig ") ? "" : line.startsWith("curl ") ? line.replaceAll(" -[fk]\\b", " ") : line;
+    String files =
+        line.startsWith("dig ")
+            ? ""
+            : line.startsWith("curl ") ? line.replaceAll(" -[fk]\\b", " ") : line;
     return (remote && !NEARBY.matcher(line).find() && (own || !FILE.matcher(files).find()))
         || (own && FILE_TOOL.matcher(line).matches());
   }

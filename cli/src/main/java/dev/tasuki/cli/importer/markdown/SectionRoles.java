@@ -1,11 +1,11 @@
 package dev.tasuki.cli.importer.markdown;
 
-import java.util.Optional;
 import dev.tasuki.cli.importer.draft.NotUnderstoodException;
 import dev.tasuki.cli.importer.markdown.Part.Section;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 

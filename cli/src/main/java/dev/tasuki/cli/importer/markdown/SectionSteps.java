@@ -21,8 +21,8 @@ public final class SectionSteps {
   private final BlockSteps blocks;
   private final Certainty certainty;
   private final Overviews overviews;
- private final List<Part.Prose> announced = new ArrayList<>();
- private final SectionRoles roles;
+  private final List<Part.Prose> announced = new ArrayList<>();
+  private final SectionRoles roles;
   private final Section root;
   private final Section wanted;
   private final List<String> leftOut = new ArrayList<>();
@@ -40,7 +40,7 @@ public final class SectionSteps {
     this.wanted = wanted;
     forms = new Forms(draft);
     certainty = new Certainty(draft, text, roles.runner().isPresent());
- overviews = new Overviews(text, root);
+    overviews = new Overviews(text, root);
     blocks = new BlockSteps(draft, text, certainty);
   }
 
@@ -49,7 +49,12 @@ public final class SectionSteps {
     List<DraftStep> steps = inside(root, "", false);
     if (!announced.isEmpty()) {
       String text = Forms.paragraphs(List.of(draft.text("draft.ask.remaining"), text(announced)));
-      forms.decide(steps, announced.getFirst().line(), draft.text("draft.title.remaining"), text, Forms.WITHOUT_RUN);
+      forms.decide(
+          steps,
+          announced.getFirst().line(),
+          draft.text("draft.title.remaining"),
+          text,
+          Forms.WITHOUT_RUN);
     }
     if (!steps.isEmpty()) {
       steps.addFirst(
@@ -156,7 +161,10 @@ public final class SectionSteps {
     }
     String text =
         Forms.paragraphs(
-            List.of(draft.text("draft.ask.section", below(path, section)), beginning(section), draft.text("draft.ask.sectionHint")));
+            List.of(
+                draft.text("draft.ask.section", below(path, section)),
+                beginning(section),
+                draft.text("draft.ask.sectionHint")));
     String id =
         forms.ask(
             steps,

@@ -1,12 +1,12 @@
 package dev.tasuki.cli.importer.markdown;
 
-import java.util.Map;
-import java.util.HashMap;
 import dev.tasuki.cli.importer.shell.SecretReads;
 import dev.tasuki.cli.importer.shell.ShellNames;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
