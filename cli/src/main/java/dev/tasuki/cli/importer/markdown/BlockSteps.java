@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Drafts a block of commands. No command runs unasked: a form shows it among the document's own
@@ -68,12 +69,27 @@ final class BlockSteps {
   void read(int line, String prose) {
     certainty.read(line, prose);
     for (String command : Certainty.commandsIn(prose)) {
-      ShellNames.readBy(command).stream()
-          .filter(name -> !certainty.inSession() && CommandLines.isCommand(command))
-          .flatMap(name -> setters.getOrDefault(name, Set.of()).stream())
-          .forEach(draft::leaveToPerson);
+      if (!certainty.inSession() && CommandLines.isCommand(command)) {
+        certainty.handOver(command);
+        settersFor(command).forEach(draft::leaveToPerson);
+      }
       typed(line, command);
     }
+  }
+
+  private Stream<String> settersFor(String command) {
+    return ShellNames.readBy(command).stream()
+        .flatMap(name -> setters.getOrDefault(name, Set.of()).stream());
+  }
+
+  /** The lines that a person has to type before the commands in a text; empty if there are none. */
+  String preparationFor(String prose) {
+    Certainty.commandsIn(prose).stream()
+        .filter(command -> !certainty.inSession() && CommandLines.isCommand(command))
+        .flatMap(command -> history.lackedFor(command).stream())
+        .filter(line -> history.computedBy(line).isEmpty())
+        .forEach(line -> lacking.add(DraftScript.typed(line.text())));
+    return preparation("");
   }
 
   /** Comments and empty lines divide a block, since what follows them may be an alternative. */
@@ -121,8 +137,7 @@ final class BlockSteps {
         if (unit.why().isPresent()) {
           byHand(line, command);
           // What a block sets for a manual command is simplest to type with it.
-          ShellNames.readBy(command).stream()
-              .flatMap(name -> setters.getOrDefault(name, Set.of()).stream())
+          settersFor(command)
               .filter(setter -> statements.stream().anyMatch(one -> one.text().equals(setter)))
               .forEach(draft::leaveToPerson);
         } else {
@@ -174,6 +189,7 @@ final class BlockSteps {
   private void byHand(int line, String command) {
     onRunner |= certainty.isOnRunner();
     if (!certainty.inSession() && !CommandLines.isTooLong(command)) {
+      certainty.handOver(command);
       List<ShellHistory.Line> lines = history.lackedFor(command);
       for (ShellHistory.Line one : lines) {
         history.computedBy(one).ifPresent(draft::leaveToPerson);

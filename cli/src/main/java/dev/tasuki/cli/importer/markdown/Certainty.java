@@ -209,17 +209,20 @@ final class Certainty {
     }
   }
 
+  /** Leaves to a person the statements whose effect a manual command may need. */
+  void handOver(String command) {
+    if (named || !PortableCommands.is(command, false)) {
+      unrepeatable.forEach(draft::leaveToPerson);
+    }
+  }
+
   /** Takes a command that a person types, in a shell that no script shares. */
   void byHand(int line, String command) {
     if (CommandLines.isTooLong(command)) {
       lose(Loss.ENVIRONMENT, line, command);
       return;
     }
-    if (!inSession()
-        && CommandLines.isCommand(command)
-        && (named || !PortableCommands.is(command, false))) {
-      unrepeatable.forEach(draft::leaveToPerson);
-    }
+
     boolean inherits = ShellNames.readBy(command).stream().anyMatch(personal::containsKey);
     for (String name : ShellNames.setBy(command)) {
       // A form records its answers, and can take neither an array nor a place on another machine.

@@ -118,7 +118,10 @@ final class CommandDoubts {
     if (ENDLESS.matcher(code).find()) {
       return Optional.of(draft.text("draft.why.endless", shown(command)));
     }
-    if (SecretReads.prints(command)) {
+    boolean echoes =
+        code.matches("(?:echo|printf)\\h[^|>]*")
+            && ShellNames.readBy(command).stream().anyMatch(CommandValues::namesCredential);
+    if (echoes || SecretReads.prints(command)) {
       return Optional.of(draft.text("draft.why.printsSecret"));
     }
     if (Certainty.SELECTS.matcher(code).find() || SELECTS_ONCE.matcher(code).find()) {

@@ -126,7 +126,9 @@ public final class SectionSteps {
     if (!unread.isEmpty()) {
       boolean overview = unread.stream().anyMatch(announced::contains);
       String question = overview ? draft.text("draft.ask.overview") : draft.text("draft.ask.prose");
-      String text = Forms.paragraphs(List.of(path, text(unread), question));
+      String text =
+          Forms.paragraphs(
+              List.of(path, text(unread), blocks.preparationFor(text(unread)), question));
       forms.decide(steps, unread.getFirst().line(), title, text, Forms.WITHOUT_RUN);
       unread.clear();
     }
