@@ -50,7 +50,6 @@ final class DocumentsTest {
         "docs/write/fake-aws.md",
         "docs/write/git.md",
         "docs/write/http.md",
-        "docs/write/import.md",
         "docs/write/kubernetes.md",
         "docs/write/probes.md",
         "docs/write/rings.md",

@@ -13,35 +13,24 @@ import dev.tasuki.cli.importer.shell.ShellNames;
 import dev.tasuki.cli.importer.shell.ShellStatement;
 import dev.tasuki.cli.importer.shell.ShellStatement.Kind;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Drafts a block of commands. No command runs unasked: a form shows it among the document's own
  * words, and says where it would run.
  */
 final class BlockSteps {
+  final ResponderShell responder;
+
   private final Draft draft;
   private final String document;
   private final Certainty certainty;
   private final Forms forms;
   private final ShellHistory history = new ShellHistory();
   private boolean automates;
-
-  /** The lines that a person's shell lacks for the manual commands that are being collected. */
-  private final Set<String> lacking = new LinkedHashSet<>();
-
-  /** The automated statements that have set each variable. */
-  private final Map<String, Set<String>> setters = new HashMap<>();
-
-  private boolean onRunner;
 
   /**
    * The words around a block.
@@ -59,37 +48,11 @@ final class BlockSteps {
     this.document = document;
     this.certainty = certainty;
     forms = new Forms(draft);
+    responder = new ResponderShell(draft, certainty, history);
   }
 
   boolean automates() {
     return automates;
-  }
-
-  /** Takes a text. What a command in it needs from a script is left to the person too. */
-  void read(int line, String prose) {
-    certainty.read(line, prose);
-    for (String command : Certainty.commandsIn(prose)) {
-      if (!certainty.inSession() && CommandLines.isCommand(command)) {
-        certainty.handOver(command);
-        settersFor(command).forEach(draft::leaveToPerson);
-      }
-      typed(line, command);
-    }
-  }
-
-  private Stream<String> settersFor(String command) {
-    return ShellNames.readBy(command).stream()
-        .flatMap(name -> setters.getOrDefault(name, Set.of()).stream());
-  }
-
-  /** The lines that a person has to type before the commands in a text; empty if there are none. */
-  String preparationFor(String prose) {
-    Certainty.commandsIn(prose).stream()
-        .filter(command -> !certainty.inSession() && CommandLines.isCommand(command))
-        .flatMap(command -> history.lackedFor(command).stream())
-        .filter(line -> history.computedBy(line).isEmpty())
-        .forEach(line -> lacking.add(DraftScript.typed(line.text())));
-    return preparation("");
   }
 
   /** Comments and empty lines divide a block, since what follows them may be an alternative. */
@@ -99,7 +62,7 @@ final class BlockSteps {
       Unit all =
           new Unit(0, Optional.of(draft.text("draft.why.language", code.language())), List.of());
       add(steps, code, all, lines.size(), around);
-      read(code.line(), String.join("\n", lines));
+      responder.read(code.line(), String.join("\n", lines));
       return;
     }
     List<ShellStatement> statements = DependentStatements.joined(ShellStatement.split(lines));
@@ -117,10 +80,10 @@ final class BlockSteps {
     for (ShellStatement statement : statements) {
       int line = code.line() + statement.line();
       if (statement.kind() == Kind.COMMENT) {
-        read(line, "# " + statement.text());
+        responder.read(line, "# " + statement.text());
         comment = comment < 0 ? statement.line() : comment;
       } else if (statement.kind() != Kind.OUTPUT) {
-        read(line, "# " + statement.comment());
+        responder.read(line, "# " + statement.comment());
         String command = CommandDoubts.withoutTerminal(statement.text());
         int from = comment < 0 ? statement.line() : comment;
         boolean remark = statement.kind() == Kind.COMMAND && !statement.comment().isEmpty();
@@ -135,15 +98,14 @@ final class BlockSteps {
         }
         unit.commands().add(command);
         if (unit.why().isPresent()) {
-          byHand(line, command);
+          responder.byHand(line, command);
           // What a block sets for a manual command is simplest to type with it.
-          settersFor(command)
+          responder
+              .settersFor(command)
               .filter(setter -> statements.stream().anyMatch(one -> one.text().equals(setter)))
               .forEach(draft::leaveToPerson);
         } else {
-          certainty.automated(command);
-          ShellNames.setBy(command)
-              .forEach(name -> setters.computeIfAbsent(name, _ -> new HashSet<>()).add(command));
+          responder.automated(command);
         }
         comment = -1;
         remarked = remark;
@@ -185,49 +147,6 @@ final class BlockSteps {
                     .filter(_ -> draft.isLeftToPerson(command)));
   }
 
-  /** A line that gives the same result again is shown to the person. Any other becomes manual. */
-  private void byHand(int line, String command) {
-    onRunner |= certainty.isOnRunner();
-    if (!certainty.inSession() && !CommandLines.isTooLong(command)) {
-      certainty.handOver(command);
-      List<ShellHistory.Line> lines = history.lackedFor(command);
-      for (ShellHistory.Line one : lines) {
-        history.computedBy(one).ifPresent(draft::leaveToPerson);
-        lacking.add(DraftScript.typed(one.text()));
-      }
-      history.exportFor(lines).ifPresent(lacking::add);
-    }
-    typed(line, command);
-  }
-
-  private void typed(int line, String command) {
-    boolean inSession = certainty.inSession();
-    certainty.byHand(line, command);
-    if (!inSession && !CommandLines.isTooLong(command)) {
-      history.forget(command);
-      ShellNames.setBy(command).stream()
-          .filter(history::exports)
-          .forEach(name -> certainty.byHand(line, "export " + name));
-    }
-  }
-
-  /** What a person has to know to type the commands that were collected. */
-  private String preparation(String written) {
-    List<String> text = new ArrayList<>();
-    if (onRunner) {
-      text.add(draft.text("draft.ask.onRunner", draft.runner()));
-    }
-    if (!DraftText.credentials(written).isEmpty()) {
-      text.add(draft.text("draft.ask.masked"));
-    }
-    if (!lacking.isEmpty()) {
-      text.add(draft.text("draft.ask.lacking") + "\n```\n" + String.join("\n", lacking) + "\n```");
-    }
-    onRunner = false;
-    lacking.clear();
-    return String.join("\n", text);
-  }
-
   private void add(List<DraftStep> steps, Part.Code code, Unit unit, int to, Around around) {
     if (draft.overfull()) {
       throw new NotUnderstoodException("draft.file.large");
@@ -257,7 +176,7 @@ final class BlockSteps {
     Optional<String> why = unit.why().or(() -> draft.refusal(origin.numbered(-origin.number())));
     if (why.isPresent()) {
       if (unit.why().isEmpty()) {
-        unit.commands().forEach(command -> byHand(line, command));
+        unit.commands().forEach(command -> responder.byHand(line, command));
       }
       String question = draft.text("draft.ask.manual", why.get());
       String answer =
@@ -270,7 +189,7 @@ final class BlockSteps {
               List.of("manual", "skip", "stop"));
       String task =
           Forms.paragraphs(
-              List.of(around.path(), around.reminder(), preparation(written), written));
+              List.of(around.path(), around.reminder(), responder.preparation(written), written));
       for (DraftStep step :
           draft.byHand(
               new DraftOrigin(origin.number(), place, title, DraftText.readable(task), task),

@@ -1,6 +1,5 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.command.ShellWords;
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.shell.CommandLines;
@@ -12,14 +11,12 @@ import dev.tasuki.cli.importer.shell.TerminalCommands;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -56,12 +53,6 @@ final class Certainty {
   private static final Pattern SETS =
       Pattern.compile(ShellCode.START + "(?:export|unset|source|\\.|eval|alias|umask)\\h");
 
-  private static final Pattern CLONES =
-      Pattern.compile(
-          "git\\h+clone(?:\\h+-(?:b|-branch|-depth)\\h\\S+|\\h+-\\S+)*\\h+\\S+[/:]([\\w.-]+?)(?:\\.git)?(?:\\h+(\\w[\\w.-]*))?");
-  private static final Pattern TEMPORARY =
-      Pattern.compile("(?:(\\w+)=|cd\\h+)\"?\\$\\(mktemp -d\\)\"?");
-
   private final Draft draft;
   private final boolean named;
 
@@ -71,11 +62,7 @@ final class Certainty {
   /** The automated statements whose effect a person could not get by typing them again. */
   private final List<String> unrepeatable = new ArrayList<>();
 
-  /** The folders that scripts have made, as a {@code cd} names them. */
-  private final Set<String> made = new HashSet<>();
-
-  private final Set<String> functions = new HashSet<>();
-  private boolean inOwnFolder;
+  private final OwnFolders folders = new OwnFolders();
   private int sectionLine;
 
   private final Deque<Cause> sessions = new ArrayDeque<>();
@@ -154,52 +141,10 @@ final class Certainty {
 
   /** Takes a statement that a script runs. */
   void automated(String statement) {
-    ShellNames.function(statement).ifPresent(functions::add);
     personal.keySet().removeAll(ShellNames.setBy(statement));
-    for (String command : ShellWords.pipelines(statement)) {
-      Optional<String> folder = folderMadeBy(command);
-      folder.ifPresent(made::add);
-      inOwnFolder |= entersOwnFolder(command);
-      if (!named && (folder.isPresent() || inOwnFolder)) {
-        unrepeatable.add(statement);
-      }
+    if (folders.take(statement) && !named) {
+      unrepeatable.add(statement);
     }
-  }
-
-  private static Optional<String> folderMadeBy(String command) {
-    Matcher clone = CLONES.matcher(command);
-    Matcher temporary = TEMPORARY.matcher(command);
-    if (clone.matches()) {
-      return Optional.of(clone.group(clone.group(2) == null ? 1 : 2));
-    }
-    return temporary.matches() && temporary.group(1) != null
-        ? Optional.of("$" + temporary.group(1))
-        : Optional.empty();
-  }
-
-  private boolean entersOwnFolder(String command) {
-    String folder = command.replaceAll("[\"{}]|^cd\\h+|/$", "");
-    return command.startsWith("cd")
-        && (TEMPORARY.matcher(command).matches()
-            || made.contains(folder)
-            || (inOwnFolder && folder.matches("\\w[\\w/-]*")));
-  }
-
-  /** Whether a statement needs no more of the machine than what earlier scripts have made. */
-  private boolean worksAnywhere(String statement) {
-    List<String> commands = ShellWords.pipelines(statement);
-    Set<String> makes = new HashSet<>();
-    commands.forEach(one -> folderMadeBy(one).ifPresent(folder -> makes.add("cd " + folder)));
-    return PortableCommands.is(statement, inOwnFolder)
-        || commands.stream()
-            .allMatch(
-                one ->
-                    PortableCommands.is(one, inOwnFolder)
-                        || folderMadeBy(one).isPresent()
-                        || entersOwnFolder(one)
-                        || makes.contains(one.replace("\"", ""))
-                        || functions.stream()
-                            .anyMatch(name -> one.matches(name + "(?:\\h[^|<>(`]*)?")));
   }
 
   /** Takes a prompt that names a machine or a user. */
@@ -276,7 +221,7 @@ final class Certainty {
       lose(Loss.CLONE, line, command);
     }
     if (moves(command)) {
-      inOwnFolder = false;
+      folders.leave();
       lose(Loss.FOLDER, line, command);
     }
     if (sets) {
@@ -333,9 +278,11 @@ final class Certainty {
             case MACHINE -> "draft.why.machine";
             case ENVIRONMENT -> "draft.why.environment";
             case HOST -> portable ? "" : "draft.why.machine";
-            case VARIABLES -> portable || !(named || inOwnFolder) ? "" : "draft.why.environment";
+            case VARIABLES ->
+                portable || !(named || folders.isInside()) ? "" : "draft.why.environment";
             case CLONE -> command.matches("(?s)git\\h+(?!clone|-C).*") ? "draft.why.folder" : "";
-            case FOLDER -> portable || !(named || worksAnywhere(command)) ? "" : "draft.why.folder";
+            case FOLDER ->
+                portable || !(named || folders.worksAnywhere(command)) ? "" : "draft.why.folder";
           };
       if (!key.isEmpty()) {
         return Optional.of(report(key, one.getValue()));
@@ -346,7 +293,7 @@ final class Certainty {
 
   /** The reason, if a command needs a certain machine and nobody has said which. */
   Optional<String> unknownMachine(String command) {
-    if (named || worksAnywhere(command)) {
+    if (named || folders.worksAnywhere(command)) {
       return Optional.empty();
     }
     reported.add(draft.text("draft.todo.runner"));

@@ -90,7 +90,7 @@ public final class SectionSteps {
         case Part.Hidden hidden ->
             leftOut.add(draft.text("draft.leftOut.hidden", place(hidden.line())));
         case Part.Prose prose -> {
-          blocks.read(prose.line(), prose.text());
+          blocks.responder.read(prose.line(), prose.text());
           unread.add(prose);
           reminder = excerpt(prose.text());
         }
@@ -128,7 +128,7 @@ public final class SectionSteps {
       String question = overview ? draft.text("draft.ask.overview") : draft.text("draft.ask.prose");
       String text =
           Forms.paragraphs(
-              List.of(path, text(unread), blocks.preparationFor(text(unread)), question));
+              List.of(path, text(unread), blocks.responder.preparationFor(text(unread)), question));
       forms.decide(steps, unread.getFirst().line(), title, text, Forms.WITHOUT_RUN);
       unread.clear();
     }
