@@ -1,5 +1,6 @@
 package dev.tasuki.cli.importer.markdown;
 
+import dev.tasuki.cli.importer.command.ShellWords;
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftOrigin;
 import dev.tasuki.cli.importer.draft.DraftScript;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -23,6 +23,8 @@ import java.util.stream.Collectors;
  * words, and says where it would run.
  */
 final class BlockSteps {
+  final ResponderShell responder;
+
   private final Draft draft;
   private final String document;
   private final Certainty certainty;
@@ -46,6 +48,7 @@ final class BlockSteps {
     this.document = document;
     this.certainty = certainty;
     forms = new Forms(draft);
+    responder = new ResponderShell(draft, certainty, history);
   }
 
   boolean automates() {
@@ -59,7 +62,7 @@ final class BlockSteps {
       Unit all =
           new Unit(0, Optional.of(draft.text("draft.why.language", code.language())), List.of());
       add(steps, code, all, lines.size(), around);
-      certainty.read(code.line(), String.join("\n", lines));
+      responder.read(code.line(), String.join("\n", lines));
       return;
     }
     List<ShellStatement> statements = DependentStatements.joined(ShellStatement.split(lines));
@@ -77,10 +80,10 @@ final class BlockSteps {
     for (ShellStatement statement : statements) {
       int line = code.line() + statement.line();
       if (statement.kind() == Kind.COMMENT) {
-        certainty.read(line, "# " + statement.text());
+        responder.read(line, "# " + statement.text());
         comment = comment < 0 ? statement.line() : comment;
       } else if (statement.kind() != Kind.OUTPUT) {
-        certainty.read(line, "# " + statement.comment());
+        responder.read(line, "# " + statement.comment());
         String command = CommandDoubts.withoutTerminal(statement.text());
         int from = comment < 0 ? statement.line() : comment;
         boolean remark = statement.kind() == Kind.COMMAND && !statement.comment().isEmpty();
@@ -89,19 +92,43 @@ final class BlockSteps {
         if (unit.commands().isEmpty()) {
           unit = new Unit(0, why(statement, command, mixed), new ArrayList<>());
         } else if (why(statement, command, mixed).isPresent() != unit.why().isPresent()
-            || (apart && unit.why().isEmpty())) {
+            || (unit.why().isEmpty() && (apart || needsPause(unit, command, lines)))) {
           add(steps, code, unit, from, around);
           unit = new Unit(from, why(statement, command, mixed), new ArrayList<>());
         }
         unit.commands().add(command);
         if (unit.why().isPresent()) {
-          byHand(line, command);
+          responder.byHand(line, command);
+          // What a block sets for a manual command is simplest to type with it.
+          responder
+              .settersFor(command)
+              .filter(setter -> statements.stream().anyMatch(one -> one.text().equals(setter)))
+              .forEach(draft::leaveToPerson);
+        } else {
+          responder.automated(command);
         }
         comment = -1;
         remarked = remark;
       }
     }
     add(steps, code, unit, lines.size(), around);
+  }
+
+  /**
+   * A person reads the result of a check before the next change. And a value that later blocks need
+   * is saved before a command that may fail.
+   */
+  private boolean needsPause(Unit unit, String next, List<String> block) {
+    String last = unit.commands().getLast();
+    boolean saves =
+        last.contains("$(")
+            && ShellNames.setBy(next).isEmpty()
+            && ShellNames.setBy(last).stream()
+                .anyMatch(
+                    name ->
+                        AutomatedCommands.reads(document, name)
+                            > AutomatedCommands.reads(String.join("\n", block), name));
+    return !Checks.onlyReads(next) && (saves || Checks.is(ShellWords.pipelines(last).getLast()));
   }
 
   private Optional<String> why(ShellStatement statement, String command, boolean mixed) {
@@ -112,16 +139,12 @@ final class BlockSteps {
                 Optional.of(draft.text("draft.why.unclear"))
                     .filter(_ -> statement.kind() == Kind.UNCLEAR))
         .or(() -> Optional.of(draft.text("draft.why.mixed")).filter(_ -> mixed))
-        .or(() -> CommandDoubts.about(draft, command));
-  }
-
-  private void byHand(int line, String command) {
-    certainty.byHand(line, command);
-    Set<String> set = ShellNames.setBy(command);
-    history.forget(set);
-    set.stream()
-        .filter(history::exports)
-        .forEach(name -> certainty.notCarried(line, "export " + name));
+        .or(() -> CommandDoubts.about(draft, command))
+        .or(() -> certainty.unknownMachine(command))
+        .or(
+            () ->
+                Optional.of(draft.text("draft.why.neededByHand"))
+                    .filter(_ -> draft.isLeftToPerson(command)));
   }
 
   private void add(List<DraftStep> steps, Part.Code code, Unit unit, int to, Around around) {
@@ -153,20 +176,26 @@ final class BlockSteps {
     Optional<String> why = unit.why().or(() -> draft.refusal(origin.numbered(-origin.number())));
     if (why.isPresent()) {
       if (unit.why().isEmpty()) {
-        unit.commands().forEach(command -> byHand(line, command));
+        unit.commands().forEach(command -> responder.byHand(line, command));
       }
-      text.add(draft.text("draft.ask.manual", why.get()));
+      String question = draft.text("draft.ask.manual", why.get());
       String answer =
           forms.decide(
               steps,
+              "line",
               line,
               around.title(),
-              Forms.paragraphs(text),
+              Forms.about(Forms.paragraphs(text), written, question),
               List.of("manual", "skip", "stop"));
-      String task = Forms.paragraphs(List.of(around.path(), around.reminder(), written));
+      String task =
+          Forms.paragraphs(
+              List.of(around.path(), around.reminder(), responder.preparation(written), written));
       for (DraftStep step :
           draft.byHand(
-              new DraftOrigin(origin.number(), place, title, task, task), "", true, Map.of())) {
+              new DraftOrigin(origin.number(), place, title, DraftText.readable(task), task),
+              "",
+              true,
+              Map.of())) {
         steps.add(step.set("when", new DraftStep.Condition(answer + " == 'manual'")));
       }
       return;
@@ -174,14 +203,29 @@ final class BlockSteps {
     automates = true;
     AutomatedCommands automated =
         new AutomatedCommands(draft, history, certainty, document, origin, line, unit.commands());
-    text.add(question(automated, commands));
-    String answer =
-        forms.decide(steps, line, around.title(), Forms.paragraphs(text), choices(automated));
+    text.add(repeated(automated));
+    List<String> pages =
+        Forms.about(Forms.paragraphs(text), written, question(automated, commands));
+    String answer = forms.decide(steps, "line", line, around.title(), pages, choices(automated));
     DraftStep.Condition run = new DraftStep.Condition(answer + " == 'run'");
     steps.add(
         automated.steps.size() == 1
             ? automated.steps.getFirst().set("when", run)
             : Forms.group(title, run.text(), automated.steps));
+    if (automated.checking.isPresent()) {
+      List<DraftStep> judge = new ArrayList<>();
+      String question = draft.text("draft.ask.checkFailed", title);
+      forms.decide(
+          judge,
+          "check",
+          line,
+          around.title(),
+          Draft.pages(Forms.paragraphs(List.of(question, around.following()))),
+          List.of("continue", "stop"));
+      String failed =
+          "steps." + automated.checking.get() + ".exitCode.orValue(0) == " + Checks.FAILED;
+      steps.add(Forms.group(draft.text("draft.title.checkFailed"), failed, judge));
+    }
   }
 
   private String question(AutomatedCommands automated, String commands) {
@@ -196,6 +240,12 @@ final class BlockSteps {
         || DraftScript.ACCOUNT_TOOL.matcher(commands).find()) {
       text.add(draft.text("draft.ask.target", DraftText.of("target.name")));
     }
+    text.add(draft.text("draft.ask.command"));
+    return String.join("\n", text);
+  }
+
+  private String repeated(AutomatedCommands automated) {
+    List<String> text = new ArrayList<>();
     if (!automated.setUp.isEmpty()) {
       text.add(draft.text("draft.ask.setUp"));
       automated.setUp.forEach(
@@ -207,7 +257,6 @@ final class BlockSteps {
                               "<steps\\.[\\w.]*?(?:var_)?(\\w+)\\.(?:value|orValue)\\([\\w.]*\\)>",
                               "<$1>")));
     }
-    text.add(draft.text("draft.ask.command"));
     return String.join("\n", text);
   }
 
