@@ -2,6 +2,7 @@ test: database
 cases:
   - name: the commands for another machine are tasks, and the rollback is skipped
     people:
+      - { at: outline1, by: jiro, answer: { next: continue } }
       - { at: line3, by: jiro, answer: { next: done } }
       - { at: line8, by: jiro, answer: { next: skip } }
       - { at: section14, by: jiro, answer: { needed: true } }

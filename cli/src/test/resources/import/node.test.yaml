@@ -5,6 +5,7 @@ cases:
       run32: { outputs: { var_INSTANCE: i-1 } }
       run36: {}
     people:
+      - { at: outline1, by: jiro, answer: { next: continue } }
       - { at: line7, by: jiro, answer: { next: done } }
       - { at: section9, by: jiro, answer: { needed: true } }
       - { at: line14, by: jiro, answer: { next: skip } }
@@ -24,6 +25,7 @@ cases:
         run36: { env: { VAR_INSTANCE: i-1 } }
   - name: a responder stops the run before any change
     people:
+      - { at: outline1, by: jiro, answer: { next: continue } }
       - { at: line7, by: jiro, answer: { next: done } }
       - { at: section9, by: jiro, answer: { needed: true } }
       - { at: line14, by: jiro, answer: { next: stop } }
@@ -33,6 +35,7 @@ cases:
     answers:
       run14: { exitCode: 99 }
     people:
+      - { at: outline1, by: jiro, answer: { next: continue } }
       - { at: line7, by: jiro, answer: { next: done } }
       - { at: section9, by: jiro, answer: { needed: true } }
       - { at: line14, by: jiro, answer: { next: run } }
@@ -45,6 +48,7 @@ cases:
     params: { nodeName: n1 }
     people:
       - { at: dryRun, by: jiro, answer: {} }
+      - { at: outline1, by: jiro, answer: { next: continue } }
       - { at: line7, by: jiro, answer: { next: done } }
       - { at: section9, by: jiro, answer: { needed: true } }
       - { at: line14, by: jiro, answer: { next: run } }

@@ -120,6 +120,27 @@ class ImporterTest {
         .contains("make b", "choices: [run,");
   }
 
+  @Test
+  void theFormThatDecidesRepeatsTheConditionOfADividedText() {
+    String draft =
+        draft("a.md", "1. For a replica:\n\n" + "   Read on.\n\n".repeat(300) + "   `make wipe`\n");
+    assertThat(draft.substring(draft.indexOf("id: line603\n"), draft.indexOf("steps.line603.next")))
+        .contains("> 1. For a replica:", "make wipe");
+  }
+
+  @Test
+  void theStepsOfALongTextAreNotSkippedWithTheCommandAfterThem() {
+    String draft =
+        draft(
+            "a.md",
+            "1. Copy the disk. "
+                + "Read on. ".repeat(150)
+                + "\n2. If it is full:\n\n`make clean`\n");
+    assertThat(draft.substring(draft.indexOf("id: line1\n"), draft.indexOf("steps.line1.next")))
+        .contains("Copy the disk.", "Do what this text asks")
+        .doesNotContain("make clean");
+  }
+
   private static void expect(String text, UnaryOperator<String> importer) {
     List<String> expected = text.lines().filter(line -> line.matches("[-+] .*")).toList();
     String draft =
@@ -182,7 +203,13 @@ class ImporterTest {
   void aLongTaskIsDividedAndLosesNoLine() {
     String script = "DELETE FROM sessions WHERE region = 7;\n".repeat(100);
     String draft = draft("a.md", "```sql\n" + script + "```\n");
-    assertThat(draft.lines().filter(line -> line.matches(" +DELETE FROM .*7;"))).hasSize(200);
+    int decides = draft.indexOf("id: line2\n");
+    int task = draft.indexOf("id: byHand\n");
+    assertThat(List.of(draft.substring(0, decides), draft.substring(task)))
+        .allSatisfy(
+            pages ->
+                assertThat(pages.lines().filter(line -> line.matches(" +DELETE FROM .*7;")))
+                    .hasSize(100));
   }
 
   @Test

@@ -26,6 +26,9 @@ public final class Draft {
   /** A task takes 2,000 characters, with the values that are filled in. */
   private static final int TASK_LENGTH = 1500;
 
+  /** So does a form, in which only the name of the target is filled in. */
+  public static final int FORM_LENGTH = 1850;
+
   /** The dialog of a form in Slack takes 2,600 characters, after they are escaped. */
   private static final int ESCAPED_LENGTH = 2200;
 
@@ -198,7 +201,7 @@ public final class Draft {
         objections.unfilled.contains(origin.number()) ? origin.written() : origin.filled();
     String masked = DraftText.masked(whole);
     String title = title(origin);
-    List<String> parts = pages(masked.strip());
+    List<String> parts = pages(masked.strip(), TASK_LENGTH);
     List<DraftStep> tasks = new ArrayList<>();
     for (int i = 0; i < parts.size(); i++) {
       Map<String, Object> with = map("text", parts.get(i), "who", List.of(owner));
@@ -227,10 +230,12 @@ public final class Draft {
    * Divides a text so that a task, and a dialog of Slack, show each page in full. It is cut at the
    * ends of lines where that is possible, and never within an expression.
    */
-  public static List<String> pages(String text) {
+  public static List<String> pages(String text, int most) {
     List<String> pages = new ArrayList<>();
     int at = 0;
-    for (int limit = endOfPage(text, 0); limit < text.length(); limit = endOfPage(text, at)) {
+    for (int limit = endOfPage(text, 0, most);
+        limit < text.length();
+        limit = endOfPage(text, at, most)) {
       int end = text.lastIndexOf('\n', limit);
       if (end <= at) {
         end = text.lastIndexOf(' ', limit) > at ? text.lastIndexOf(' ', limit) : limit;
@@ -248,10 +253,10 @@ public final class Draft {
     return pages.stream().filter(page -> !page.isBlank()).toList();
   }
 
-  private static int endOfPage(String text, int from) {
+  private static int endOfPage(String text, int from, int most) {
     int end = from;
     for (int escaped = 0;
-        end < text.length() && end - from < TASK_LENGTH && escaped < ESCAPED_LENGTH;
+        end < text.length() && end - from < most && escaped < ESCAPED_LENGTH;
         end++) {
       escaped += "&<>".indexOf(text.charAt(end)) < 0 ? 1 : "&amp;".length();
     }

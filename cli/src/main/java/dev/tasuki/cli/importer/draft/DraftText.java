@@ -41,7 +41,7 @@ public final class DraftText {
   /** A variable, a placeholder, a file or a switch, in the place of a credential. */
   private static final Pattern REFERENCE =
       Pattern.compile(
-          "(?s)(?:[$<`【]|\\{[{\\w]|fileb?://|arn:|\\*{3}).*|.*(?:(?<![\\w$])\\$\\w|\\$[{(]|["
+          "(?s)(?:[$<`【（]|\\{[{\\w]|fileb?://|arn:|\\*{3}).*|.*(?:(?<![\\w$])\\$\\w|\\$[{(]|["
               + OPEN
               + CLOSE
               + "]).*|[@~.]*/[a-z._][a-z\\d._/-]*|(?i:true|false)|[^\\p{L}\\d]*");

@@ -31,14 +31,27 @@ final class BlockSteps {
   private final Forms forms;
   private final ShellHistory history = new ShellHistory();
   private boolean automates;
+  private int questions;
 
   /**
    * The words around a block.
    *
-   * @param lead the text before it that no step has shown yet
-   * @param reminder the last paragraph before it, for the block's later commands
+   * @param above what the block stands under
+   * @param lead the text before it that no step has shown yet, with what that stands under
+   * @param content the text up to the file that an editor of the block is opened for
+   * @param following the text after it, which may be a warning or a precondition
+   * @param notes the headings of later text that may speak of it
+   * @param follows whether its section has commands before it
    */
-  record Around(String title, String path, String lead, String reminder, String following) {}
+  record Around(
+      String title,
+      String path,
+      List<String> above,
+      String lead,
+      String content,
+      String following,
+      List<String> notes,
+      boolean follows) {}
 
   /** Commands with one question, from a line of the block on; {@code why} makes them manual. */
   private record Unit(int from, Optional<String> why, List<String> commands) {}
@@ -53,6 +66,11 @@ final class BlockSteps {
 
   boolean automates() {
     return automates;
+  }
+
+  /** How many forms have asked about commands so far. */
+  int questions() {
+    return questions;
   }
 
   /** Comments and empty lines divide a block, since what follows them may be an alternative. */
@@ -160,18 +178,20 @@ final class BlockSteps {
             DraftText.masked(commands.isEmpty() ? written : String.join("; ", unit.commands())),
             70);
     DraftOrigin origin = new DraftOrigin(draft.nextOrigin(), place, title, commands, commands);
-    List<String> text =
-        new ArrayList<>(
-            List.of(around.path(), unit.from() == 0 ? around.lead() : around.reminder()));
-    if (unit.from() > 0 && !written.startsWith("#")) {
-      code.lines().subList(0, unit.from()).reversed().stream()
-          .filter(one -> one.startsWith("#"))
-          .findFirst()
-          .ifPresent(text::add);
-    }
-    text.add("```\n" + written + "\n```");
-    if (!around.following().isEmpty()) {
-      text.add(draft.text("draft.ask.following") + "\n" + around.following());
+    questions++;
+    CommandText text =
+        new CommandText(forms, around, code.lines(), unit.from(), to, written, unit.commands());
+    if (unit.why().isEmpty()
+        && !commands.isEmpty()
+        && unit.commands().stream().allMatch(Checks::onlySpeaks)) {
+      forms.decide(
+          steps,
+          "line",
+          line,
+          around.title(),
+          text.pages("", draft.text("draft.ask.prose")),
+          Forms.WITHOUT_RUN);
+      return;
     }
     Optional<String> why = unit.why().or(() -> draft.refusal(origin.numbered(-origin.number())));
     if (why.isPresent()) {
@@ -185,11 +205,9 @@ final class BlockSteps {
               "line",
               line,
               around.title(),
-              Forms.about(Forms.paragraphs(text), written, question),
+              text.pages("", question),
               List.of("manual", "skip", "stop"));
-      String task =
-          Forms.paragraphs(
-              List.of(around.path(), around.reminder(), responder.preparation(written), written));
+      String task = text.task(responder.preparation(written + "\n" + around.content()));
       for (DraftStep step :
           draft.byHand(
               new DraftOrigin(origin.number(), place, title, DraftText.readable(task), task),
@@ -203,9 +221,7 @@ final class BlockSteps {
     automates = true;
     AutomatedCommands automated =
         new AutomatedCommands(draft, history, certainty, document, origin, line, unit.commands());
-    text.add(repeated(automated));
-    List<String> pages =
-        Forms.about(Forms.paragraphs(text), written, question(automated, commands));
+    List<String> pages = text.pages(repeated(automated), question(automated, commands));
     String answer = forms.decide(steps, "line", line, around.title(), pages, choices(automated));
     DraftStep.Condition run = new DraftStep.Condition(answer + " == 'run'");
     steps.add(
@@ -220,8 +236,10 @@ final class BlockSteps {
           "check",
           line,
           around.title(),
-          Draft.pages(Forms.paragraphs(List.of(question, around.following()))),
-          List.of("continue", "stop"));
+          Forms.pages(
+              Forms.paragraphs(
+                  List.of(question, Forms.shortened(around.following(), 2 * Forms.EXCERPT)))),
+          Forms.GO_ON);
       String failed =
           "steps." + automated.checking.get() + ".exitCode.orValue(0) == " + Checks.FAILED;
       steps.add(Forms.group(draft.text("draft.title.checkFailed"), failed, judge));

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -37,6 +38,7 @@ final class Certainty {
           "(?i)\\bon\\s(?:the|each|every|an?|all)\\s(?:\\S+\\s){0,2}"
               + MACHINE
               + "|\\bbastion\\b|(?:ノード|サーバー?|ホスト|インスタンス)上?で");
+  private static final Pattern BASTION = Pattern.compile("(?i)bastion|jump|踏み台");
   private static final Pattern INLINE = Pattern.compile("`([^`\\n]+)`");
   private static final Pattern CONSOLE =
       Pattern.compile("(?s).*\\b(?:psql|mysql|mariadb|mongo(?:sh)?|cqlsh|redis-cli|sqlite3)\\b.*");
@@ -64,6 +66,7 @@ final class Certainty {
 
   private final OwnFolders folders = new OwnFolders();
   private int sectionLine;
+  private Login login;
 
   private final Deque<Cause> sessions = new ArrayDeque<>();
   private final Map<Loss, Cause> lost = new TreeMap<>();
@@ -80,6 +83,18 @@ final class Certainty {
     CLONE
   }
 
+  /** What the logins so far were for, as the first command after each shows. */
+  private enum Login {
+    NONE,
+    UNUSED,
+    /** For work on that machine, in the current section. */
+    LOCAL_WORK,
+    /** For such work in earlier sections, which says nothing of where kubectl runs. */
+    FINISHED,
+    /** The machine may be the place from which the cluster is reached. */
+    WORKPLACE
+  }
+
   private record Cause(int line, String words) {}
 
   /**
@@ -90,6 +105,7 @@ final class Certainty {
   Certainty(Draft draft, String document, boolean named) {
     this.draft = draft;
     this.named = named;
+    login = BASTION.matcher(document).find() ? Login.WORKPLACE : Login.NONE;
     List<String> lines = named ? document.lines().toList() : List.of();
     for (int at = 0; at < lines.size(); at++) {
       int line = at + 1;
@@ -116,12 +132,23 @@ final class Certainty {
   void beginSection(int line, String title) {
     sessions.removeIf(session -> CONSOLE.matcher(session.words()).matches());
     sectionLine = line;
+    if (login == Login.UNUSED || login == Login.LOCAL_WORK) {
+      login = login == Login.UNUSED ? Login.WORKPLACE : Login.FINISHED;
+    }
     read(line, title);
   }
 
   /** Takes a heading, a paragraph or a comment. */
   void read(int line, String prose) {
-    LOGIN.matcher(prose).results().forEach(found -> lose(Loss.MACHINE, line, found.group()));
+    Matcher found = LOGIN.matcher(prose);
+    if (found.find()) {
+      lose(Loss.MACHINE, line, found.group());
+      logIn();
+    }
+  }
+
+  private void logIn() {
+    login = login == Login.WORKPLACE ? login : Login.UNUSED;
   }
 
   /** What a text may ask a person to type. */
@@ -151,6 +178,7 @@ final class Certainty {
   void prompt(int line, String prompt) {
     if (sessions.isEmpty()) {
       lose(Loss.MACHINE, line, prompt);
+      login = Login.WORKPLACE;
     }
   }
 
@@ -185,6 +213,9 @@ final class Certainty {
         TerminalCommands.in(command.replaceAll("<(\\w[^<>\\n']*)'([^<>\\n']*)>", "<$1$2>"));
     if (terminal.filter(found -> found.need() == TerminalCommands.Need.SESSION).isPresent()) {
       sessions.push(new Cause(line, terminal.get().command()));
+      if (command.startsWith("ssh ")) {
+        logIn();
+      }
     } else if (leaves(command)) {
       if (sessions.poll() == null && command.matches("(?:exit|logout).*")) {
         // The document was in a session whose beginning it does not show.
@@ -192,8 +223,18 @@ final class Certainty {
       }
     } else if (SELECTS.matcher(command).find()) {
       lose(Loss.ENVIRONMENT, line, command);
-    } else if (sessions.isEmpty()) {
-      changesShell(line, command);
+    } else {
+      noteUseOfLogin(command);
+      if (sessions.isEmpty()) {
+        changesShell(line, command);
+      }
+    }
+  }
+
+  private void noteUseOfLogin(String command) {
+    if (login == Login.UNUSED && command.contains(" ") && !moves(command)) {
+      boolean prepares = SETS.matcher(command).find() || command.contains("kubectl ");
+      login = prepares || PortableCommands.is(command, false) ? Login.WORKPLACE : Login.LOCAL_WORK;
     }
   }
 
@@ -246,11 +287,20 @@ final class Certainty {
   /** Why a command may not be meant for the runner as it is; empty if nothing says so. */
   Optional<String> doubt(String command) {
     // Nobody types kubectl into the container that kubectl has opened in an earlier section.
-    if (command.matches("(?s)(?:kubectl|oc|helm)\\h.*")) {
+    boolean ofCluster = command.matches("(?s)(?:kubectl|oc|helm)\\h.*");
+    if (ofCluster) {
       sessions.removeIf(
           one -> one.line() < sectionLine && one.words().matches("(?s)(?:kubectl|oc|chroot)\\h.*"));
     }
-    if (inSession()) {
+    boolean loggedOut =
+        login == Login.FINISHED
+            && ofCluster
+            && !CommandLines.isTooLong(command)
+            && PortableCommands.is(command, false);
+    if (inSession()
+        && !(loggedOut
+            && sessions.getLast().words().startsWith("ssh ")
+            && sessions.getFirst().line() < sectionLine)) {
       Cause session = sessions.getFirst();
       return Optional.of(
           report(
@@ -275,7 +325,7 @@ final class Certainty {
     for (Map.Entry<Loss, Cause> one : lost.entrySet()) {
       String key =
           switch (one.getKey()) {
-            case MACHINE -> "draft.why.machine";
+            case MACHINE -> loggedOut ? "" : "draft.why.machine";
             case ENVIRONMENT -> "draft.why.environment";
             case HOST -> portable ? "" : "draft.why.machine";
             case VARIABLES ->

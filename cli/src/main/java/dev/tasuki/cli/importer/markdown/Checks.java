@@ -45,6 +45,12 @@ final class Checks {
     return searches || onlyReads(statement);
   }
 
+  /** Whether it prints a fixed text, which a form shows as well. */
+  static boolean onlySpeaks(String statement) {
+    return statement.startsWith("echo ")
+        && statement.chars().noneMatch(c -> "$`<>|;&*{\n".indexOf(c) >= 0);
+  }
+
   static boolean onlyReads(String statement) {
     List<SimpleCommand> commands = commands(statement);
     return commands.stream().anyMatch(Checks::reads)

@@ -25,10 +25,10 @@ final class CommandDoubts {
 
   private static final Pattern UNKNOWN_PLACEHOLDER =
       Pattern.compile(
-          "(?<=[\\h=/-])\\[-?\\p{L}[\\p{L}\\w\\h-]{3,}]|YYYYMM|\\{\\{\\h*(?!end|else|range|json|if|index)\\p{L}[^{}]*}}|(?<=[\\h/])[a-z]+[-_]name(?!\\S)|/path/to/|\\$\\{\\{");
-  private static final Pattern SQL_PLACEHOLDER =
+          "(?<=[\\h=/-])\\[-?\\p{L}[\\p{L}\\w\\h-]{3,}]|YYYYMM|\\{\\{\\h*(?!end|else|range|json|if|index)\\p{L}[^{}]*}}|(?<=[\\h/])(?<!(?:-l|--selector)[\\h=][\\w.-]{1,99}/)[a-z]+[-_]name(?!\\S)|/path/to/|\\$\\{\\{");
+  private static final Pattern QUOTED_PLACEHOLDER =
       Pattern.compile(
-          "(?i)(?<=\\b(?:table|database|subscription|index|schema|role|user)\\h)\\w+_name\\b");
+          "(?i)(?<=\\b(?:table|database|subscription|index|schema|role|user)\\h)\\w+_name\\b|(?<=[\"':=])（[^）]*）");
   private static final Pattern CAPITALS =
       Pattern.compile(
           "(?<!-X\\h|-s\\h|--request\\h|<<\\h|-e\\h)(?<=[\\h=/@:])[A-Z][A-Z_-]{2,}[A-Z0-9](?=[\\s/@:]|$)"
@@ -152,7 +152,7 @@ final class CommandDoubts {
     return Stream.of(
             UNKNOWN_PLACEHOLDER.matcher(code).results(),
             Draft.EXAMPLE.matcher(rest).results(),
-            SQL_PLACEHOLDER.matcher(rest).results(),
+            QUOTED_PLACEHOLDER.matcher(rest).results(),
             capitals)
         .flatMap(found -> found)
         .map(MatchResult::group)

@@ -5,29 +5,28 @@ import static dev.tasuki.cli.importer.draft.DraftStep.map;
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftStep;
 import dev.tasuki.cli.importer.draft.DraftText;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Drafts the forms in which a responder reads the document and says how the run goes on. */
 record Forms(Draft draft) {
+  static final List<String> GO_ON = List.of("continue", "stop");
   static final List<String> WITHOUT_RUN = List.of("done", "skip", "stop");
 
-  /** So much of a command fits on a page beside its question. */
-  private static final int REPEATED = 800;
+  /** So much is shown of a text that another step shows in full. */
+  static final int EXCERPT = 600;
+
+  private static final int INTRODUCTION = 320;
 
   /**
-   * Adds a form, after as many pages as its text needs, and returns its id.
+   * Adds a form for each page, and returns the id of the last.
    *
    * @param fields what the last page asks
    */
   String ask(
-      List<DraftStep> steps, String id, String title, String text, Map<String, Object> fields) {
-    return ask(steps, id, title, Draft.pages(DraftText.masked(text)), fields);
-  }
-
-  private String ask(
       List<DraftStep> steps,
       String id,
       String title,
@@ -44,21 +43,52 @@ record Forms(Draft draft) {
     return steps.getLast().id();
   }
 
-  /** The pages of a text with a command. If there are several, the last has the command again. */
-  static List<String> about(String text, String command, String question) {
-    List<String> whole = Draft.pages(DraftText.masked(paragraphs(List.of(text, question))));
+  /**
+   * The pages of a text and its question. If there are several, the last one repeats what the
+   * answer depends on, as fully as it fits.
+   *
+   * @param essentials gives that, with each piece cut to so many characters
+   */
+  static List<String> pages(String text, IntFunction<List<String>> essentials, String question) {
+    List<String> whole = pages(paragraphs(List.of(text, question)));
     if (whole.size() == 1) {
       return whole;
     }
-    String masked = DraftText.masked(command);
-    String shown = masked.length() <= REPEATED ? masked : DraftText.line(masked, REPEATED);
-    List<String> pages = new ArrayList<>(Draft.pages(DraftText.masked(text)));
-    pages.addAll(Draft.pages("```\n" + shown + "\n```\n\n" + question));
-    return pages;
+    List<String> last = whole;
+    for (int most = EXCERPT; last.size() > 1 && most > 20; most = most * 3 / 4) {
+      last = pages(paragraphs(List.of(paragraphs(essentials.apply(most)), question)));
+    }
+    return Stream.concat(pages(text).stream(), last.stream()).toList();
   }
 
-  String decide(List<DraftStep> steps, int line, String title, String text, Object choices) {
-    return decide(steps, "line", line, title, Draft.pages(DraftText.masked(text)), choices);
+  static List<String> pages(String text) {
+    return Draft.pages(DraftText.masked(text), Draft.FORM_LENGTH);
+  }
+
+  /** The items and sentences that a step stands under; empty if there are none. */
+  String under(List<String> introductions, int most) {
+    return introductions.isEmpty()
+        ? ""
+        : introductions.stream()
+            .map(
+                text ->
+                    "> " + shortened(text.replaceAll("\\s+", " "), Math.min(most, INTRODUCTION)))
+            .collect(Collectors.joining("\n", draft.text("draft.ask.under") + "\n", ""));
+  }
+
+  /** Without its middle, since a condition begins a text or ends it. */
+  static String shortened(String whole, int most) {
+    String text = DraftText.masked(whole);
+    if (text.codePointCount(0, text.length()) <= most) {
+      return text;
+    }
+    return text.substring(0, text.offsetByCodePoints(0, most * 2 / 3))
+        + " […] "
+        + text.substring(text.offsetByCodePoints(text.length(), -most / 3));
+  }
+
+  static String fenced(String code) {
+    return "```\n" + code + "\n```";
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.tasuki.cli.importer.draft.NotUnderstoodException;
 import dev.tasuki.cli.importer.markdown.Part.Section;
 import dev.tasuki.cli.importer.shell.CommandLines;
 import dev.tasuki.cli.importer.shell.PlaceholderSyntax;
+import dev.tasuki.cli.importer.shell.ShellStatement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,9 @@ import org.commonmark.parser.Parser;
  * at any indentation, because site generators nest them where CommonMark does not.
  */
 public final class Outline {
+  /** The text of a file is one of so many parts after the command that opens its editor. */
+  static final int CONTENT_WITHIN = 3;
+
   private static final int DEEPEST = 60;
   private static final Pattern FRONT_MATTER =
       Pattern.compile("(?s)\\A(---|\\+\\+\\+)\\h*\\n\\w+\\h*[:=].*?\\n\\1\\h*(?=\\n)");
@@ -117,7 +121,7 @@ public final class Outline {
     } else if (code.matches() && isWholeCommand(PlaceholderSyntax.name(code))) {
       add(new Part.Code(at + 1, "", List.of(PlaceholderSyntax.name(code))));
     } else {
-      prose(at, at + 1);
+      prose(at);
     }
     return at + 1;
   }
@@ -138,8 +142,9 @@ public final class Outline {
     Optional<String> language =
         end < lines.size() ? CodeBlocks.language(info, body) : Optional.empty();
     int next = Math.min(end + 1, lines.size());
-    if (language.isEmpty()) {
-      prose(at, next);
+    if (language.isEmpty() || isTypedIntoEditor(body)) {
+      // A block is a part of its own, also without an empty line before or after it.
+      add(new Part.Prose(at + 1, String.join("\n", lines.subList(at, next)).stripTrailing()));
       return next;
     }
     if (!info.matches("[\\w-]*")) {
@@ -147,6 +152,20 @@ public final class Outline {
     }
     add(new Part.Code(at + 2, language.get(), body));
     return next;
+  }
+
+  /** After an editor, a whole program, or a block that begins with no command, is a file's text. */
+  private boolean isTypedIntoEditor(List<String> block) {
+    List<Part> before = open.getLast().parts().reversed();
+    return before.stream()
+            .limit(CONTENT_WITHIN)
+            .takeWhile(part -> !(part instanceof Part.Prose prose && prose.isBlock()))
+            .filter(Part.Code.class::isInstance)
+            .limit(1)
+            .anyMatch(part -> ((Part.Code) part).opensEditor())
+        && (block.getFirst().startsWith("#!")
+            || block.stream()
+                .noneMatch(line -> CommandLines.isCommand(line) || ShellStatement.hasPrompt(line)));
   }
 
   private static List<String> dedented(List<String> block) {
@@ -176,8 +195,8 @@ public final class Outline {
   }
 
   /** Lines that follow each other are one paragraph, except for the items of a numbered list. */
-  private void prose(int from, int to) {
-    String text = String.join("\n", lines.subList(from, to)).stripTrailing();
+  private void prose(int from) {
+    String text = lines.get(from).stripTrailing();
     List<Part> parts = open.getLast().parts();
     if (proseEnd == from
         && !SectionRoles.isNumbered(text)
@@ -187,7 +206,7 @@ public final class Outline {
     } else {
       add(new Part.Prose(from + 1, text));
     }
-    proseEnd = to;
+    proseEnd = from + 1;
   }
 
   private void add(Part part) {

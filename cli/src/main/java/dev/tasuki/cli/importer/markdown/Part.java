@@ -1,5 +1,7 @@
 package dev.tasuki.cli.importer.markdown;
 
+import dev.tasuki.cli.importer.shell.ShellStatement;
+import dev.tasuki.cli.importer.shell.TerminalCommands;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -9,7 +11,14 @@ public sealed interface Part {
   int line();
 
   /** Text for a person as it is written, which may be a block of data or of sample output. */
-  record Prose(int line, String text) implements Part {}
+  record Prose(int line, String text) implements Part {
+    /** Whether it is fenced data. A directive of MyST, such as a warning, is none. */
+    boolean isBlock() {
+      String start = text.stripLeading();
+      return (start.startsWith("```") || start.startsWith("~~~"))
+          && (!start.startsWith("{", 3) || start.startsWith("{code", 3));
+    }
+  }
 
   /** Front matter or an HTML comment, which a reader of the rendered page does not see. */
   record Hidden(int line) implements Part {}
@@ -19,7 +28,18 @@ public sealed interface Part {
    *
    * @param language empty for a shell
    */
-  record Code(int line, String language, List<String> lines) implements Part {}
+  record Code(int line, String language, List<String> lines) implements Part {
+    boolean opensEditor() {
+      List<ShellStatement> statements =
+          language.isEmpty() ? ShellStatement.split(lines) : List.of();
+      // In a block of nothing else, what looks like a comment follows the prompt of root.
+      boolean asRoot =
+          statements.stream().allMatch(one -> one.kind() == ShellStatement.Kind.COMMENT);
+      return statements.stream()
+          .filter(one -> asRoot || one.kind() != ShellStatement.Kind.COMMENT)
+          .anyMatch(one -> TerminalCommands.opensEditor(one.text()));
+    }
+  }
 
   /**
    * A heading or a tab with everything under it, or the whole file at line 0.
@@ -36,6 +56,10 @@ public sealed interface Part {
     /** This section and all inside it, in the order of the document. */
     public Stream<Section> all() {
       return Stream.concat(Stream.of(this), sections().stream().flatMap(Section::all));
+    }
+
+    boolean hasCode() {
+      return parts.stream().anyMatch(Code.class::isInstance);
     }
 
     boolean isTab() {

@@ -5,7 +5,6 @@ import static dev.tasuki.cli.importer.draft.DraftStep.map;
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftBody;
 import dev.tasuki.cli.importer.draft.DraftStep;
-import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.markdown.Part.Section;
 import dev.tasuki.cli.importer.markdown.SectionRoles.Role;
 import java.util.ArrayList;
@@ -14,18 +13,34 @@ import java.util.Map;
 
 /** Turns each part of a document into steps that show it, or lists it as left out. */
 public final class SectionSteps {
-  private static final int EXCERPT = 600;
+
+  private static final int LEAD = 900;
 
   private final Draft draft;
   private final Forms forms;
   private final BlockSteps blocks;
   private final Certainty certainty;
   private final Overviews overviews;
+  private final LaterText later;
+  private final int end;
   private final List<Part.Prose> announced = new ArrayList<>();
   private final SectionRoles roles;
   private final Section root;
   private final Section wanted;
   private final List<String> leftOut = new ArrayList<>();
+
+  /**
+   * The steps of a section.
+   *
+   * @param reading the forms that show all its text first; none if its first command's form does
+   */
+  private record Body(List<DraftStep> reading, List<DraftStep> steps) {
+    List<DraftStep> afterReading() {
+      List<DraftStep> all = new ArrayList<>(reading);
+      all.addAll(steps);
+      return all;
+    }
+  }
 
   /**
    * Prepares one draft.
@@ -41,19 +56,26 @@ public final class SectionSteps {
     forms = new Forms(draft);
     certainty = new Certainty(draft, text, roles.runner().isPresent());
     overviews = new Overviews(text, root);
+    end = wanted.all().toList().getLast().line();
+    later = new LaterText(root, roles, wanted, end);
     blocks = new BlockSteps(draft, text, certainty);
   }
 
   public DraftBody read() {
     draft.head().requireReview();
-    List<DraftStep> steps = inside(root, "", false);
+    List<DraftStep> steps = inside(root, "", List.of(), false).afterReading();
+    if (!later.text().isEmpty()) {
+      String text = Forms.paragraphs(List.of(draft.text("draft.ask.outline"), later.text()));
+      steps.addAll(0, reading("outline", 1, draft.text("draft.title.outline"), text));
+    }
     if (!announced.isEmpty()) {
       String text = Forms.paragraphs(List.of(draft.text("draft.ask.remaining"), text(announced)));
       forms.decide(
           steps,
+          "line",
           announced.getFirst().line(),
           draft.text("draft.title.remaining"),
-          text,
+          Forms.pages(text),
           Forms.WITHOUT_RUN);
     }
     if (!steps.isEmpty()) {
@@ -74,8 +96,9 @@ public final class SectionSteps {
    * The steps for what is under a heading.
    *
    * @param path the headings that lead here
+   * @param inherited the sentences that introduce the section
    */
-  private List<DraftStep> inside(Section section, String path, boolean inSequence) {
+  private Body inside(Section section, String path, List<String> inherited, boolean inSequence) {
     List<DraftStep> steps = new ArrayList<>();
     List<Part.Prose> unread = new ArrayList<>();
     List<Part.Prose> overview = overviews.of(section);
@@ -83,7 +106,8 @@ public final class SectionSteps {
     List<Part> parts = new ArrayList<>(section.parts());
     overview.forEach(item -> parts.replaceAll(part -> part.line() == item.line() ? item : part));
     String title = section.title().isEmpty() ? place(Math.max(1, section.line())) : section.title();
-    String reminder = "";
+    Introductions introductions = new Introductions(section, inherited);
+    int questions = 0;
     certainty.beginSection(section.line(), section.title());
     for (int at = 0; at < parts.size(); at++) {
       switch (parts.get(at)) {
@@ -92,52 +116,142 @@ public final class SectionSteps {
         case Part.Prose prose -> {
           blocks.responder.read(prose.line(), prose.text());
           unread.add(prose);
-          reminder = excerpt(prose.text());
         }
         case Part.Code code -> {
-          String lead = unread.isEmpty() ? reminder : text(unread);
+          List<Part> rest = parts.subList(at + 1, parts.size());
+          List<Part> content = code.opensEditor() ? content(rest) : List.of();
+          List<Part.Prose> earlier = unread.subList(0, beginningOfLead(unread));
+          questions += earlier.isEmpty() ? 0 : 1;
+          show(steps, title, path, introductions, earlier);
+          int before = blocks.questions();
           blocks.add(
               steps,
               code,
-              new BlockSteps.Around(title, path, lead, reminder, following(parts, at)));
+              new BlockSteps.Around(
+                  title,
+                  path,
+                  introductions.above(code.line()),
+                  lead(introductions, unread),
+                  text(content),
+                  following(rest.subList(content.size(), rest.size())),
+                  later.notesOn(section),
+                  questions > 0));
+          questions += blocks.questions() - before;
+          content.forEach(part -> blocks.responder.read(part.line(), text(List.of(part))));
+          at += content.size();
           unread.clear();
         }
         case Section inner -> {
-          show(steps, title, path, unread);
+          show(steps, title, path, introductions, unread);
+          // What introduces the whole document would only lengthen every form.
+          boolean near = inner.isTab() || (section.line() > 0 && !isWhole(section));
+          List<String> above =
+              introductions.above(inner.line()).stream()
+                  .filter(
+                      text ->
+                          near
+                              || (SectionRoles.isNumbered(inner.title())
+                                  && SectionRoles.isConditional(text)))
+                  .toList();
           List<Section> options = optionsAt(parts, at);
           if (options.size() > 1) {
-            choice(steps, title, path, options);
+            choice(steps, title, path, above, options);
             at += options.size() - 1;
           } else {
-            section(steps, inner, path, inSequence);
+            section(steps, inner, path, above, inSequence);
           }
         }
       }
     }
-    show(steps, title, path, unread);
+    show(steps, title, path, introductions, unread);
     if (steps.isEmpty() && section.line() > 0) {
       // The heading may be the whole instruction.
-      show(steps, title, path, new ArrayList<>(List.of(new Part.Prose(section.line(), ""))));
+      unread.add(new Part.Prose(section.line(), ""));
+      show(steps, title, path, introductions, unread);
     }
+    boolean afterTabs =
+        parts.stream()
+            .dropWhile(part -> !(part instanceof Section))
+            .anyMatch(part -> part instanceof Part.Prose || part instanceof Part.Code);
+    String all = Forms.paragraphs(List.of(path, text(parts)));
+    return new Body(
+        questions > 1 || afterTabs
+            ? reading("read", Math.max(1, section.line()), title, all)
+            : List.of(),
+        steps);
+  }
+
+  private List<DraftStep> reading(String kind, int line, String title, String text) {
+    List<DraftStep> steps = new ArrayList<>();
+    String question = draft.text("draft.ask.order") + " " + draft.text("draft.ask.read");
+    forms.decide(steps, kind, line, title, Forms.pages(text + "\n\n" + question), Forms.GO_ON);
     return steps;
   }
 
-  private void show(List<DraftStep> steps, String title, String path, List<Part.Prose> unread) {
+  /**
+   * Where the text begins that shares a form with a command. More would go to pages that ask
+   * nothing, and its steps would be skipped together with the command.
+   */
+  private static int beginningOfLead(List<Part.Prose> unread) {
+    int beginning = unread.size();
+    int length = 0;
+    for (int at = unread.size() - 1; at >= 0; at--) {
+      length += unread.get(at).text().length();
+      if (length > LEAD && beginning < unread.size()) {
+        return beginning;
+      }
+      beginning = unread.get(at).isBlock() ? beginning : at;
+    }
+    return 0;
+  }
+
+  private String lead(Introductions introductions, List<Part.Prose> unread) {
+    return unread.isEmpty()
+        ? ""
+        : Forms.paragraphs(
+            List.of(
+                forms.under(introductions.above(unread.getFirst().line()), Forms.EXCERPT),
+                text(unread)));
+  }
+
+  private boolean isWhole(Section section) {
+    return root.sections().size() == 1 && root.sections().getFirst().line() == section.line();
+  }
+
+  private void show(
+      List<DraftStep> steps,
+      String title,
+      String path,
+      Introductions introductions,
+      List<Part.Prose> unread) {
     if (!unread.isEmpty()) {
       boolean overview = unread.stream().anyMatch(announced::contains);
       String question = overview ? draft.text("draft.ask.overview") : draft.text("draft.ask.prose");
       String text =
           Forms.paragraphs(
-              List.of(path, text(unread), blocks.responder.preparationFor(text(unread)), question));
-      forms.decide(steps, unread.getFirst().line(), title, text, Forms.WITHOUT_RUN);
+              List.of(
+                  path,
+                  lead(introductions, unread),
+                  blocks.responder.preparationFor(text(unread))));
+      int line = unread.getFirst().line();
+      List<String> pages =
+          Forms.pages(
+              text,
+              most ->
+                  List.of(
+                      path,
+                      forms.under(introductions.above(line), most),
+                      Forms.shortened(text(unread), 2 * most)),
+              question);
+      forms.decide(steps, "line", line, title, pages, Forms.WITHOUT_RUN);
       unread.clear();
     }
   }
 
-  private void section(List<DraftStep> steps, Section section, String path, boolean inSequence) {
+  private void section(
+      List<DraftStep> steps, Section section, String path, List<String> above, boolean inSequence) {
     Role role = roles.of(section);
     boolean leadsThere = section.all().anyMatch(one -> one.line() == wanted.line());
-    int end = wanted.all().toList().getLast().line();
     if (!leadsThere && (role == Role.OMIT || role == Role.SEPARATE || section.line() > end)) {
       String place = place(section.line());
       leftOut.add(
@@ -148,33 +262,41 @@ public final class SectionSteps {
     }
     boolean sequence =
         role == Role.SEQUENCE || (inSequence && role == Role.ASK && !section.isTab());
-    List<DraftStep> own = inside(section, below(path, section), sequence);
-    boolean whole =
-        root.sections().size() == 1 && root.sections().getFirst().line() == section.line();
+    Body own = inside(section, below(path, section), above, sequence);
     boolean numbered =
         role == Role.ASK && !section.isTab() && SectionRoles.isNumbered(section.title());
     // A section with one form needs no second one to be skipped.
     boolean asksItself =
-        section.sections().isEmpty() && own.stream().filter(DraftStep::finishes).count() == 1;
+        section.sections().isEmpty()
+            && own.steps().stream().filter(DraftStep::finishes).count() == 1;
     boolean conditional = SectionRoles.isConditional(section.title());
-    if (sequence || leadsThere || whole || (!conditional && (numbered || asksItself))) {
-      steps.addAll(own);
+    if (sequence || leadsThere || isWhole(section) || (!conditional && (numbered || asksItself))) {
+      steps.addAll(own.afterReading());
       return;
     }
-    String text =
-        Forms.paragraphs(
-            List.of(
-                draft.text("draft.ask.section", below(path, section)),
-                beginning(section),
-                draft.text("draft.ask.sectionHint")));
+    // The question shows all the text, and so takes the place of the forms for reading.
+    boolean all = !own.reading().isEmpty();
+    String text = text(section.parts());
+    String question = draft.text("draft.ask.section", below(path, section));
+    String hint =
+        draft.text("draft.ask.sectionHint") + (all ? "\n" + draft.text("draft.ask.order") : "");
+    List<String> pages =
+        Forms.pages(
+            Forms.paragraphs(
+                List.of(
+                    question,
+                    forms.under(above, Forms.EXCERPT),
+                    all ? text : Forms.shortened(text, Forms.EXCERPT))),
+            most -> List.of(question, forms.under(above, most), Forms.shortened(text, most)),
+            hint);
     String id =
         forms.ask(
             steps,
             "section" + section.line(),
             section.title(),
-            text,
+            pages,
             map("needed", map("type", "bool")));
-    steps.add(Forms.group(section.title(), "steps." + id + ".needed", own));
+    steps.add(Forms.group(section.title(), "steps." + id + ".needed", own.steps()));
   }
 
   private List<Section> optionsAt(List<Part> parts, int first) {
@@ -182,14 +304,13 @@ public final class SectionSteps {
         .skip(first)
         .takeWhile(
             part ->
-                part instanceof Section one
-                    && roles.of(one) == Role.CHOICE
-                    && one.line() <= wanted.all().toList().getLast().line())
+                part instanceof Section one && roles.of(one) == Role.CHOICE && one.line() <= end)
         .map(Section.class::cast)
         .toList();
   }
 
-  private void choice(List<DraftStep> steps, String title, String path, List<Section> options) {
+  private void choice(
+      List<DraftStep> steps, String title, String path, List<String> above, List<Section> options) {
     List<String> answers = new ArrayList<>();
     StringBuilder text = new StringBuilder(draft.text("draft.ask.choice", "none"));
     for (Section option : options) {
@@ -199,52 +320,67 @@ public final class SectionSteps {
     answers.add("none");
     Map<String, Object> fields = map("option", map("type", "string", "choices", answers));
     String id =
-        forms.ask(steps, "choice" + options.getFirst().line(), title, text.toString(), fields);
+        forms.ask(
+            steps,
+            "choice" + options.getFirst().line(),
+            title,
+            Forms.pages(
+                Forms.paragraphs(List.of(forms.under(above, Forms.EXCERPT), text.toString()))),
+            fields);
     for (int i = 0; i < options.size(); i++) {
       Section option = options.get(i);
       String chosen = "steps." + id + ".option == '" + answers.get(i) + "'";
-      steps.add(Forms.group(option.title(), chosen, inside(option, below(path, option), false)));
+      steps.add(
+          Forms.group(
+              option.title(),
+              chosen,
+              inside(option, below(path, option), above, false).afterReading()));
     }
   }
 
-  /** The text after a block, up to the next numbered item: it may be a warning about the block. */
-  private String following(List<Part> parts, int block) {
-    return excerpt(
-        text(
-            parts.stream()
-                .skip(block + 1L)
-                .filter(part -> !(part instanceof Part.Hidden))
-                .takeWhile(
-                    part -> part instanceof Part.Prose one && !SectionRoles.isNumbered(one.text()))
-                .map(Part.Prose.class::cast)
-                .toList()));
+  /** The parts up to the text of the file that an editor is opened for; none if none is near. */
+  private static List<Part> content(List<Part> rest) {
+    for (int at = 0;
+        at < Math.min(rest.size(), Outline.CONTENT_WITHIN)
+            && rest.get(at) instanceof Part.Prose prose;
+        at++) {
+      if (prose.isBlock()) {
+        return rest.subList(0, at + 1);
+      }
+    }
+    return List.of();
   }
 
-  private String beginning(Section section) {
-    return excerpt(
-        Forms.paragraphs(
-            section.parts().stream()
-                .map(
-                    part ->
-                        switch (part) {
-                          case Part.Prose prose -> prose.text();
-                          case Part.Code code -> String.join("\n", code.lines());
-                          case Section inner -> "- " + inner.title();
-                          case Part.Hidden _ -> "";
-                        })
-                .toList()));
+  /**
+   * The text after a block. It has the next command too, since it may say that this comes first.
+   */
+  private static String following(List<Part> rest) {
+    List<Part> text =
+        rest.stream()
+            .takeWhile(part -> part instanceof Part.Prose || part instanceof Part.Hidden)
+            .toList();
+    if (!text(text).isEmpty()
+        && text.size() < rest.size()
+        && rest.get(text.size()) instanceof Part.Code next) {
+      String command = Forms.shortened(String.join("\n", next.lines()), Forms.EXCERPT / 2);
+      return Forms.paragraphs(
+          List.of(Forms.shortened(text(text), 2 * Forms.EXCERPT), Forms.fenced(command)));
+    }
+    return text(text);
   }
 
-  /** For text that another step shows in full. */
-  private String excerpt(String whole) {
-    String text = DraftText.masked(whole);
-    return text.codePointCount(0, text.length()) <= EXCERPT
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, EXCERPT)) + draft.text("draft.ask.excerpt");
-  }
-
-  private static String text(List<Part.Prose> prose) {
-    return Forms.paragraphs(prose.stream().map(Part.Prose::text).toList());
+  private static String text(List<? extends Part> parts) {
+    return Forms.paragraphs(
+        parts.stream()
+            .map(
+                part ->
+                    switch ((Part) part) {
+                      case Part.Prose prose -> prose.text();
+                      case Part.Code code -> Forms.fenced(String.join("\n", code.lines()));
+                      case Section inner -> "- " + inner.title();
+                      case Part.Hidden _ -> "";
+                    })
+            .toList());
   }
 
   private static String below(String path, Section section) {

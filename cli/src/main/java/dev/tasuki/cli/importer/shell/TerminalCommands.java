@@ -11,6 +11,7 @@ public final class TerminalCommands {
     /** Opens a shell or console, in which the commands after it are typed. */
     SESSION,
     INPUT,
+    EDITOR,
     /** Runs until it is interrupted. */
     ENDLESS
   }
@@ -73,10 +74,11 @@ public final class TerminalCommands {
               "(?:(?:vagrant|minikube|tailscale|tsh|bosh|cf|fly)ARGS ssh(?: \\S+)?$|tmux|screen)"),
           new Rule(Need.INPUT, CONTAINERS + "(?: (?!--\\h)\\S++)*? " + TTY),
           new Rule(
-              Need.INPUT,
-              "(?:vim?|nvim|view|nano|emacs|code|visudo|vipw|sudoedit|\\$\\{?EDITOR}?|passwd|fdisk(?! -l))"),
+              Need.EDITOR,
+              "(?:vim?|nvim|view|nano|emacs|code|visudo|vipw|sudoedit|\\$\\{?EDITOR}?)"),
+          new Rule(Need.INPUT, "(?:passwd|fdisk(?! -l))"),
           new Rule(
-              Need.INPUT,
+              Need.EDITOR,
               "(?:(?:kubectl|oc|systemctl|ansible-vault|knife|kops)ARGS edit|crontabARGS -e)"),
           new Rule(
               Need.INPUT,
@@ -129,10 +131,30 @@ public final class TerminalCommands {
         rule = first(WITHOUT_INPUT, command);
       }
       if (rule.isPresent()) {
-        return Optional.of(new Found(rule.get().need(), written));
+        return Optional.of(
+            new Found(runsOneCommand(written) ? Need.INPUT : rule.get().need(), written));
       }
     }
     return Optional.empty();
+  }
+
+  public static boolean opensEditor(String text) {
+    return !CommandLines.isTooLong(text)
+        && in(text).filter(found -> found.need() == Need.EDITOR).isPresent();
+  }
+
+  /** A session of ECS ends with the command that it was given, unless that opens one itself. */
+  private static boolean runsOneCommand(String written) {
+    String[] given = written.split("--command[\\s=\\\\]+[\"']?", 2);
+    if (!written.contains("execute-command") || given.length < 2) {
+      return false;
+    }
+    String command =
+        given[1].split("[\"'\\\\]|\\h--(?:interactive|cluster|task|container|region)", 2)[0]
+            .strip();
+    return command.contains(" ")
+        && in(command.replaceFirst("^\\S*/", "")).isEmpty()
+        && !command.matches("\\S*sh(?: -[^c]\\S*)*");
   }
 
   private static Optional<Rule> first(List<Rule> rules, String command) {
