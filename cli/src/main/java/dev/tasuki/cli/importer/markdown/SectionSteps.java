@@ -1,6 +1,7 @@
 package dev.tasuki.cli.importer.markdown;
 
 import static dev.tasuki.cli.importer.draft.DraftStep.map;
+import static dev.tasuki.cli.importer.markdown.Passages.text;
 
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftBody;
@@ -13,8 +14,6 @@ import java.util.Map;
 
 /** Turns each part of a document into steps that show it, or lists it as left out. */
 public final class SectionSteps {
-
-  private static final int LEAD = 900;
 
   private final Draft draft;
   private final Forms forms;
@@ -119,8 +118,8 @@ public final class SectionSteps {
         }
         case Part.Code code -> {
           List<Part> rest = parts.subList(at + 1, parts.size());
-          List<Part> content = code.opensEditor() ? content(rest) : List.of();
-          List<Part.Prose> earlier = unread.subList(0, beginningOfLead(unread));
+          List<Part> content = code.opensEditor() ? Passages.content(rest) : List.of();
+          List<Part.Prose> earlier = unread.subList(0, Passages.beginningOfLead(unread));
           questions += earlier.isEmpty() ? 0 : 1;
           show(steps, title, path, introductions, earlier);
           int before = blocks.questions();
@@ -133,7 +132,7 @@ public final class SectionSteps {
                   introductions.above(code.line()),
                   lead(introductions, unread),
                   text(content),
-                  following(rest.subList(content.size(), rest.size())),
+                  Passages.following(rest.subList(content.size(), rest.size())),
                   later.notesOn(section),
                   questions > 0));
           questions += blocks.questions() - before;
@@ -186,23 +185,6 @@ public final class SectionSteps {
     String question = draft.text("draft.ask.order") + " " + draft.text("draft.ask.read");
     forms.decide(steps, kind, line, title, Forms.pages(text + "\n\n" + question), Forms.GO_ON);
     return steps;
-  }
-
-  /**
-   * Where the text begins that shares a form with a command. More would go to pages that ask
-   * nothing, and its steps would be skipped together with the command.
-   */
-  private static int beginningOfLead(List<Part.Prose> unread) {
-    int beginning = unread.size();
-    int length = 0;
-    for (int at = unread.size() - 1; at >= 0; at--) {
-      length += unread.get(at).text().length();
-      if (length > LEAD && beginning < unread.size()) {
-        return beginning;
-      }
-      beginning = unread.get(at).isBlock() ? beginning : at;
-    }
-    return 0;
   }
 
   private String lead(Introductions introductions, List<Part.Prose> unread) {
@@ -336,51 +318,6 @@ public final class SectionSteps {
               chosen,
               inside(option, below(path, option), above, false).afterReading()));
     }
-  }
-
-  /** The parts up to the text of the file that an editor is opened for; none if none is near. */
-  private static List<Part> content(List<Part> rest) {
-    for (int at = 0;
-        at < Math.min(rest.size(), Outline.CONTENT_WITHIN)
-            && rest.get(at) instanceof Part.Prose prose;
-        at++) {
-      if (prose.isBlock()) {
-        return rest.subList(0, at + 1);
-      }
-    }
-    return List.of();
-  }
-
-  /**
-   * The text after a block. It has the next command too, since it may say that this comes first.
-   */
-  private static String following(List<Part> rest) {
-    List<Part> text =
-        rest.stream()
-            .takeWhile(part -> part instanceof Part.Prose || part instanceof Part.Hidden)
-            .toList();
-    if (!text(text).isEmpty()
-        && text.size() < rest.size()
-        && rest.get(text.size()) instanceof Part.Code next) {
-      String command = Forms.shortened(String.join("\n", next.lines()), Forms.EXCERPT / 2);
-      return Forms.paragraphs(
-          List.of(Forms.shortened(text(text), 2 * Forms.EXCERPT), Forms.fenced(command)));
-    }
-    return text(text);
-  }
-
-  private static String text(List<? extends Part> parts) {
-    return Forms.paragraphs(
-        parts.stream()
-            .map(
-                part ->
-                    switch ((Part) part) {
-                      case Part.Prose prose -> prose.text();
-                      case Part.Code code -> Forms.fenced(String.join("\n", code.lines()));
-                      case Section inner -> "- " + inner.title();
-                      case Part.Hidden _ -> "";
-                    })
-            .toList());
   }
 
   private static String below(String path, Section section) {
