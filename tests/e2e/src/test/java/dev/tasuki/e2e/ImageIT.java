@@ -46,7 +46,7 @@ final class ImageIT {
             .map(found -> found.group(1))
             .findFirst()
             .orElseThrow();
-    run("sh", "-c", step.replace("\\\n", "\n"));
+    run("env", "TRIAL=false", "sh", "-c", step.replace("\\\n", "\n"));
   }
 
   private static String run(String... command) throws IOException {

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,9 +60,13 @@ public final class Ports {
     } catch (SocketException taken) {
       return false;
     }
-    try (ServerSocket socket = new ServerSocket(port, 1, loopback)) {
+    // It must not listen: a process that another thread is starting would hold the port for a
+    // moment.
+    try (Socket socket = new Socket()) {
+      socket.setReuseAddress(true);
+      socket.bind(new InetSocketAddress(loopback, port));
       MARKS.add(mark);
-      return socket.isBound();
+      return true;
     } catch (IOException used) {
       mark.close();
       return false;
