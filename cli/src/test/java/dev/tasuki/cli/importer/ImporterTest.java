@@ -141,6 +141,14 @@ class ImporterTest {
         .doesNotContain("make clean");
   }
 
+  @Test
+  void aLongTaskIsNotDividedWithinACommand() {
+    String command = "sitetool purge \\\n" + "  --shelf north-east \\\n".repeat(20) + "  --last\n";
+    String draft = draft("a.md", "```sh\nssh shop\n" + command.repeat(4) + "```\n");
+    assertThat(draft.substring(draft.indexOf("text:", draft.indexOf("id: byHand2"))))
+        .matches("(?s)text: \\|-\\s+sitetool purge.*");
+  }
+
   private static void expect(String text, UnaryOperator<String> importer) {
     List<String> expected = text.lines().filter(line -> line.matches("[-+] .*")).toList();
     String draft =

@@ -46,15 +46,14 @@ public final class SingleCommand {
   }
 
   /**
-   * The same for a change that says where it works. What a command reads is left to a script, whose
-   * output a responder sees as the document describes it.
+   * The same for a change by kubectl that says where it works. The rest is left to a script, whose
+   * output a responder sees: even a change in AWS may print an id that the next step needs.
    */
   public static Optional<List<DraftStep>> change(Draft draft, DraftOrigin origin) {
     String line = origin.filled().replaceAll("\\h*\\\\\\n\\h*", " ");
-    return steps(
-            draft,
-            new DraftOrigin(
-                origin.number(), origin.place(), origin.title(), origin.written(), line))
+    return Optional.of(origin.filled(line))
+        .filter(_ -> line.startsWith("kubectl"))
+        .flatMap(joined -> steps(draft, joined))
         .filter(steps -> DraftStep.in(steps).anyMatch(DraftStep::changes))
         .filter(steps -> DraftStep.in(steps).noneMatch(SingleCommand::differs));
   }

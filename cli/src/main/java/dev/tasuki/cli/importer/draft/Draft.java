@@ -32,10 +32,13 @@ public final class Draft {
   /** The dialog of a form in Slack takes 2,600 characters, after they are escaped. */
   private static final int ESCAPED_LENGTH = 2200;
 
-  /** Finds values that look like examples. */
+  /** Finds stand-ins, and the generated ids and names that only the author's system has. */
   public static final Pattern EXAMPLE =
       Pattern.compile(
-          "(?i)[\\w.-]{0,40}(xxx|yyyy-mm|your[-_]|example|\\bmy-|1234567890|111122223333|\\.\\.\\.|…|○○|〇〇)[\\w.-]{0,40}");
+          "(?i)[\\w.-]{0,40}(?:xxx|yyy|zzz|your|example|1234567890|111122223333|\\.\\.\\.|…|○○|〇〇"
+              + "|(?<![a-z${])(?:my(?!sql|isam|dumper|loader|cli\\b)[\\w-]|some[-_])(?!\\w*=)|\\w[-_]\\d*(?!www)([a-z])\\1\\1+(?![a-z])"
+              + "|\\w-(?=[a-f]*\\d)[\\da-f]{8,}\\b|\\b(?=\\d*[a-f])[\\da-f]{12,}\\b|\\b(?:i|vol|snap|ami|sg|eni|subnet|vpc)-[\\da-f]{3,}\\b"
+              + "|\\bip(?:-\\d+){4}|\\w-(?!http|\\w*sql)[b-df-hj-np-tv-xz\\d]{5}(?![\\w-]))[\\w.-]{0,40}");
 
   private final Locale language;
   private final String owner;
@@ -142,7 +145,7 @@ public final class Draft {
         .filter(step -> changes.isEmpty() && step.keys.containsKey("action"))
         .filter(step -> !step.waits() && !step.keys.containsKey("keep"))
         .forEach(step -> step.set("evidence", title));
-    Matcher example = EXAMPLE.matcher(origin.filled().replaceAll("\uE000[^\uE001]*\uE001", " "));
+    Matcher example = EXAMPLE.matcher(DraftText.withoutExpressions(origin.filled()));
     if (example.find() && !head.needsReview()) {
       main.decide(text("draft.todo.example", example.group()));
     }
@@ -152,8 +155,7 @@ public final class Draft {
   }
 
   private static String title(DraftOrigin origin) {
-    String title = origin.title().isBlank() ? origin.written() : origin.title();
-    return DraftText.line(DraftText.masked(title), 100);
+    return DraftText.shown(origin.title().isBlank() ? origin.written() : origin.title(), 100);
   }
 
   private static String called(DraftStep change) {
@@ -228,7 +230,7 @@ public final class Draft {
 
   /**
    * Divides a text so that a task, and a dialog of Slack, show each page in full. It is cut at the
-   * ends of lines where that is possible, and never within an expression.
+   * ends of commands where that is possible, and never within an expression.
    */
   public static List<String> pages(String text, int most) {
     List<String> pages = new ArrayList<>();
@@ -237,6 +239,11 @@ public final class Draft {
         limit < text.length();
         limit = endOfPage(text, at, most)) {
       int end = text.lastIndexOf('\n', limit);
+      int whole = end;
+      while (whole > at && "\\|&".indexOf(text.charAt(whole - 1)) >= 0) {
+        whole = text.lastIndexOf('\n', whole - 1);
+      }
+      end = whole > at ? whole : end;
       if (end <= at) {
         end = text.lastIndexOf(' ', limit) > at ? text.lastIndexOf(' ', limit) : limit;
         int open = text.lastIndexOf(DraftText.OPEN, end);

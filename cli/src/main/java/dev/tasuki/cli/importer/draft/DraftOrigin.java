@@ -13,4 +13,8 @@ public record DraftOrigin(int number, String place, String title, String written
   public DraftOrigin numbered(int other) {
     return new DraftOrigin(other, place, title, written, filled);
   }
+
+  public DraftOrigin filled(String text) {
+    return new DraftOrigin(number, place, title, written, text);
+  }
 }

@@ -126,6 +126,11 @@ public final class DraftText {
     return EXPRESSION.matcher(text).replaceAll("");
   }
 
+  /** As {@link #line}, without credentials. */
+  public static String shown(String text, int most) {
+    return line(masked(text), most);
+  }
+
   /** On one line of at most so many characters. */
   public static String line(String text, int most) {
     String line = text.replaceAll("[\\s\\p{Cc}\\u2028\\u2029\\uFFFE\\uFFFF]+", " ").strip();
@@ -162,13 +167,7 @@ public final class DraftText {
         STORED
             .matcher(text)
             .results()
-            .map(
-                one ->
-                    Stream.of(1, 2, 3)
-                        .map(one::group)
-                        .filter(Objects::nonNull)
-                        .findFirst()
-                        .orElseThrow())
+            .flatMap(one -> Stream.of(1, 2, 3).map(one::group).filter(Objects::nonNull))
             .toList();
     Predicate<String> kept = value -> names.contains(value) || REFERENCE.matcher(value).matches();
     String named =

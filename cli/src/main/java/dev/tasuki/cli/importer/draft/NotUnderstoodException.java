@@ -19,7 +19,7 @@ public final class NotUnderstoodException extends RuntimeException {
   public String in(Locale language) {
     Object[] shown = new Object[words.length];
     for (int i = 0; i < words.length; i++) {
-      shown[i] = DraftText.line(DraftText.masked(DraftText.readable(words[i])), 300);
+      shown[i] = DraftText.shown(DraftText.readable(words[i]), 300);
     }
     return Text.of(key, shown).in(language);
   }

@@ -86,8 +86,7 @@ final class AutomatedCommands {
     }
     String text = String.join("\n", body);
     steps.addAll(values.form(origin.written()));
-    DraftOrigin filled =
-        new DraftOrigin(origin.number(), origin.place(), origin.title(), origin.written(), text);
+    DraftOrigin filled = origin.filled(text);
     Optional<List<DraftStep>> typed =
         head.isEmpty() ? SingleCommand.change(draft, filled) : Optional.empty();
     if (typed.isPresent()) {

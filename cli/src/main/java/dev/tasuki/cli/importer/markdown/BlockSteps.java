@@ -41,6 +41,7 @@ final class BlockSteps {
    * @param content the text up to the file that an editor of the block is opened for
    * @param following the text after it, which may be a warning or a precondition
    * @param notes the headings of later text that may speak of it
+   * @param hint the sentence about subsections that may replace it
    * @param follows whether its section has commands before it
    */
   record Around(
@@ -51,6 +52,7 @@ final class BlockSteps {
       String content,
       String following,
       List<String> notes,
+      String hint,
       boolean follows) {}
 
   /** Commands with one question, from a line of the block on; {@code why} makes them manual. */
@@ -174,9 +176,7 @@ final class BlockSteps {
     String commands = String.join("\n", unit.commands());
     String place = draft.text("draft.place.line", String.valueOf(line));
     String title =
-        DraftText.line(
-            DraftText.masked(commands.isEmpty() ? written : String.join("; ", unit.commands())),
-            70);
+        DraftText.shown(commands.isEmpty() ? written : String.join("; ", unit.commands()), 70);
     DraftOrigin origin = new DraftOrigin(draft.nextOrigin(), place, title, commands, commands);
     questions++;
     CommandText text =
@@ -184,13 +184,7 @@ final class BlockSteps {
     if (unit.why().isEmpty()
         && !commands.isEmpty()
         && unit.commands().stream().allMatch(Checks::onlySpeaks)) {
-      forms.decide(
-          steps,
-          "line",
-          line,
-          around.title(),
-          text.pages("", draft.text("draft.ask.prose")),
-          Forms.WITHOUT_RUN);
+      forms.prose(steps, line, around.title(), text.pages("", draft.text("draft.ask.prose")));
       return;
     }
     Optional<String> why = unit.why().or(() -> draft.refusal(origin.numbered(-origin.number())));
@@ -198,22 +192,12 @@ final class BlockSteps {
       if (unit.why().isEmpty()) {
         unit.commands().forEach(command -> responder.byHand(line, command));
       }
-      String question = draft.text("draft.ask.manual", why.get());
-      String answer =
-          forms.decide(
-              steps,
-              "line",
-              line,
-              around.title(),
-              text.pages("", question),
-              List.of("manual", "skip", "stop"));
+      List<String> pages = text.pages("", draft.text("draft.ask.manual", why.get()));
+      String answer = forms.decide(steps, "line", line, around.title(), pages, Forms.BY_HAND);
       String task = text.task(responder.preparation(written + "\n" + around.content()));
-      for (DraftStep step :
-          draft.byHand(
-              new DraftOrigin(origin.number(), place, title, DraftText.readable(task), task),
-              "",
-              true,
-              Map.of())) {
+      DraftOrigin shown =
+          new DraftOrigin(origin.number(), place, title, DraftText.readable(task), task);
+      for (DraftStep step : draft.byHand(shown, "", true, Map.of())) {
         steps.add(step.set("when", new DraftStep.Condition(answer + " == 'manual'")));
       }
       return;
@@ -230,16 +214,10 @@ final class BlockSteps {
             : Forms.group(title, run.text(), automated.steps));
     if (automated.checking.isPresent()) {
       List<DraftStep> judge = new ArrayList<>();
-      String question = draft.text("draft.ask.checkFailed", title);
-      forms.decide(
-          judge,
-          "check",
-          line,
-          around.title(),
-          Forms.pages(
-              Forms.paragraphs(
-                  List.of(question, Forms.shortened(around.following(), 2 * Forms.EXCERPT)))),
-          Forms.GO_ON);
+      String following = Forms.shortened(around.following(), 2 * Forms.EXCERPT);
+      String question =
+          Forms.paragraphs(List.of(draft.text("draft.ask.checkFailed", title), following));
+      forms.decide(judge, "check", line, around.title(), Forms.pages(question), Forms.GO_ON);
       String failed =
           "steps." + automated.checking.get() + ".exitCode.orValue(0) == " + Checks.FAILED;
       steps.add(Forms.group(draft.text("draft.title.checkFailed"), failed, judge));
@@ -263,19 +241,13 @@ final class BlockSteps {
   }
 
   private String repeated(AutomatedCommands automated) {
-    List<String> text = new ArrayList<>();
-    if (!automated.setUp.isEmpty()) {
-      text.add(draft.text("draft.ask.setUp"));
-      automated.setUp.forEach(
-          line ->
-              text.add(
-                  "  "
-                      + DraftText.readable(line.text())
-                          .replaceAll(
-                              "<steps\\.[\\w.]*?(?:var_)?(\\w+)\\.(?:value|orValue)\\([\\w.]*\\)>",
-                              "<$1>")));
-    }
-    return String.join("\n", text);
+    String lines =
+        automated.setUp.stream()
+            .map(line -> "\n  " + DraftText.readable(line.text()))
+            .collect(Collectors.joining())
+            .replaceAll(
+                "<steps\\.[\\w.]*?(?:var_)?(\\w+)\\.(?:value|orValue)\\([\\w.]*\\)>", "<$1>");
+    return lines.isEmpty() ? "" : draft.text("draft.ask.setUp") + lines;
   }
 
   /** A script cannot share the shell of a command that was skipped, or typed by a person. */

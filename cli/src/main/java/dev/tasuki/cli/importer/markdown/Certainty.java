@@ -166,6 +166,10 @@ final class Certainty {
         .toList();
   }
 
+  static Stream<String> sureCommandsIn(String prose) {
+    return commandsIn(prose).stream().filter(CommandLines::isCommand);
+  }
+
   /** Takes a statement that a script runs. */
   void automated(String statement) {
     personal.keySet().removeAll(ShellNames.setBy(statement));
@@ -301,11 +305,7 @@ final class Certainty {
         && !(loggedOut
             && sessions.getLast().words().startsWith("ssh ")
             && sessions.getFirst().line() < sectionLine)) {
-      Cause session = sessions.getFirst();
-      return Optional.of(
-          report(
-              session.line() < sectionLine ? "draft.why.openSession" : "draft.why.session",
-              session));
+      return Optional.of(report("draft.why.session", sessions.getFirst()));
     }
     for (String name : ShellNames.readBy(command)) {
       if (personal.containsKey(name)) {
@@ -351,8 +351,7 @@ final class Certainty {
   }
 
   private String report(String key, Cause cause) {
-    String words = DraftText.line(DraftText.masked(cause.words()), 60);
-    String why = draft.text(key, words, String.valueOf(cause.line()));
+    String why = draft.text(key, DraftText.shown(cause.words(), 60), String.valueOf(cause.line()));
     reported.add(draft.text("draft.todo.uncertain", why));
     return why;
   }

@@ -25,7 +25,7 @@ final class CommandDoubts {
 
   private static final Pattern UNKNOWN_PLACEHOLDER =
       Pattern.compile(
-          "(?<=[\\h=/-])\\[-?\\p{L}[\\p{L}\\w\\h-]{3,}]|YYYYMM|\\{\\{\\h*(?!end|else|range|json|if|index)\\p{L}[^{}]*}}|(?<=[\\h/])(?<!(?:-l|--selector)[\\h=][\\w.-]{1,99}/)[a-z]+[-_]name(?!\\S)|/path/to/|\\$\\{\\{");
+          "(?<=[\\h=/-])\\[-?\\p{L}[\\p{L}\\w\\h-]{3,}]|\\{\\{\\h*(?!end|else|range|json|if|index)\\p{L}[^{}]*}}|(?<=[\\h/])(?<!(?:-l|--selector)[\\h=][\\w.-]{1,99}/)[a-z]+[-_]name(?!\\S)|/path/to/|\\$\\{\\{");
   private static final Pattern QUOTED_PLACEHOLDER =
       Pattern.compile(
           "(?i)(?<=\\b(?:table|database|subscription|index|schema|role|user)\\h)\\w+_name\\b|(?<=[\"':=])（[^）]*）");
@@ -162,6 +162,6 @@ final class CommandDoubts {
   }
 
   private static String shown(String command) {
-    return DraftText.line(DraftText.masked(command), 60);
+    return DraftText.shown(command, 60);
   }
 }

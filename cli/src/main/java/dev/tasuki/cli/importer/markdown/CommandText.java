@@ -44,7 +44,7 @@ record CommandText(
                 Forms.shortened(comment(), most),
                 Forms.fenced(Forms.shortened(written, most)),
                 following(Forms.shortened(around.following(), most))),
-        reminders() + question);
+        around.hint() + reminders() + question);
   }
 
   /** The text of their manual task, which has what an editor among them is opened for. */

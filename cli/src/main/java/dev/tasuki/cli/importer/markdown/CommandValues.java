@@ -150,7 +150,7 @@ final class CommandValues {
     if (fields.isEmpty()) {
       return List.of();
     }
-    String text = draft.text("draft.ask.values", DraftText.line(DraftText.masked(command), 300));
+    String text = draft.text("draft.ask.values", DraftText.shown(command, 300));
     return List.of(
         new DraftStep()
             .set("id", id)

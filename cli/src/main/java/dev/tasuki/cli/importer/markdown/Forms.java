@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** Drafts the forms in which a responder reads the document and says how the run goes on. */
 record Forms(Draft draft) {
   static final List<String> GO_ON = List.of("continue", "stop");
-  static final List<String> WITHOUT_RUN = List.of("done", "skip", "stop");
+  static final List<String> BY_HAND = List.of("manual", "skip", "stop");
 
   /** So much is shown of a text that another step shows in full. */
   static final int EXCERPT = 600;
@@ -32,7 +32,7 @@ record Forms(Draft draft) {
       String title,
       List<String> pages,
       Map<String, Object> fields) {
-    String shown = DraftText.line(DraftText.masked(title), 100);
+    String shown = DraftText.shown(title, 100);
     for (int i = 1; i < pages.size(); i++) {
       steps.add(
           draft
@@ -114,9 +114,13 @@ record Forms(Draft draft) {
     return answer;
   }
 
+  void prose(List<DraftStep> steps, int line, String title, List<String> pages) {
+    decide(steps, "line", line, title, pages, List.of("done", "skip", "stop"));
+  }
+
   static DraftStep group(String title, String condition, List<DraftStep> steps) {
     return new DraftStep()
-        .set("title", DraftText.line(DraftText.masked(title), 100))
+        .set("title", DraftText.shown(title, 100))
         .set("when", new DraftStep.Condition(condition))
         .set("steps", steps);
   }

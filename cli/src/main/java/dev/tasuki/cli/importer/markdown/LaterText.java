@@ -2,7 +2,6 @@ package dev.tasuki.cli.importer.markdown;
 
 import dev.tasuki.cli.importer.markdown.Part.Section;
 import dev.tasuki.cli.importer.markdown.SectionRoles.Role;
-import dev.tasuki.cli.importer.shell.CommandLines;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,12 +20,13 @@ final class LaterText {
    */
   LaterText(Section root, SectionRoles roles, Section wanted, int end) {
     collect(root, roles, wanted, end);
-    List<Section> written = sections.stream().filter(one -> !prose(one).isEmpty()).toList();
     first =
         sections.stream()
-            .filter(one -> one.hasCode() || namesCommand(one))
+            .filter(Section::hasCommands)
             .findFirst()
-            .or(() -> written.stream().findFirst())
+            .or(
+                () ->
+                    sections.stream().filter(one -> one.prose().findAny().isPresent()).findFirst())
             .map(Section::line)
             .orElse(end);
   }
@@ -88,18 +88,5 @@ final class LaterText {
   private static boolean isStep(Section section, Part.Prose prose) {
     return prose.text().lines().count() == 1
         && (SectionRoles.isNumbered(section.title()) || SectionRoles.isNumbered(prose.text()));
-  }
-
-  private static boolean namesCommand(Section section) {
-    return prose(section).stream()
-        .flatMap(text -> Certainty.commandsIn(text).stream())
-        .anyMatch(CommandLines::isCommand);
-  }
-
-  private static List<String> prose(Section section) {
-    return section.parts().stream()
-        .filter(Part.Prose.class::isInstance)
-        .map(part -> ((Part.Prose) part).text())
-        .toList();
   }
 }

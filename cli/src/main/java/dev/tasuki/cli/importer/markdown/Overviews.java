@@ -1,7 +1,6 @@
 package dev.tasuki.cli.importer.markdown;
 
 import dev.tasuki.cli.importer.markdown.Part.Section;
-import dev.tasuki.cli.importer.shell.CommandLines;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -29,10 +28,7 @@ final class Overviews {
             .filter(prose -> ITEM.matcher(prose.text()).find())
             .toList();
     List<String> named =
-        items.stream()
-            .flatMap(item -> Certainty.commandsIn(item.text()).stream())
-            .filter(CommandLines::isCommand)
-            .toList();
+        items.stream().flatMap(item -> Certainty.sureCommandsIn(item.text())).toList();
     boolean blocks =
         section.parts().stream()
             .anyMatch(part -> part instanceof Part.Code && !items.contains(lineOf(part)));

@@ -62,6 +62,15 @@ public sealed interface Part {
       return parts.stream().anyMatch(Code.class::isInstance);
     }
 
+    /** Whether it has a block to run, or names a command in a sentence. */
+    boolean hasCommands() {
+      return hasCode() || prose().flatMap(Certainty::sureCommandsIn).findAny().isPresent();
+    }
+
+    Stream<String> prose() {
+      return parts.stream().filter(Prose.class::isInstance).map(part -> ((Prose) part).text());
+    }
+
     boolean isTab() {
       return depth >= TAB;
     }

@@ -43,7 +43,7 @@ final class PortableCommands {
           "(?:git(?! config)|ls|cat|cp|mv|rm|mkdir|touch|tee|diff|grep|sed|jq|yq|head|tail|wc|tar|unzip|openssl)(?: .*)?");
   private static final Pattern FILE =
       Pattern.compile(
-          "[ =](?:\\.{1,2}(?:/| |$)|~|@[\\w./]|fileb?://)"
+          "[ =](?:\\.{1,2}(?:/| |$)|~|fileb?://)|^(?!aws ).*[ =]@[\\w./]"
               + "| (?:-f|-k|--(?:[\\w-]*file(?:name|s)?|values|kustomize|cert|cacert|source))[ =](?!-(?: |$)|https?://)"
               + "|^curl.* (?:-[a-zA-Z]*o|--output) (?!/dev/null|- )"
               + "| (?!\\S*://)\\S+\\.(?:ya?ml|json|txt|log|csv|sql|pem|crt|key|zip|t?gz|tar|sh|env|conf)(?: |$)");

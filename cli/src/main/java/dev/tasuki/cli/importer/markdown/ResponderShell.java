@@ -60,8 +60,8 @@ final class ResponderShell {
 
   /** The lines that a person has to type before the commands in a text; empty if there are none. */
   String preparationFor(String prose) {
-    Certainty.commandsIn(prose).stream()
-        .filter(command -> !certainty.inSession() && CommandLines.isCommand(command))
+    Certainty.sureCommandsIn(prose)
+        .filter(_ -> !certainty.inSession())
         .flatMap(command -> history.lackedFor(command).stream())
         .filter(line -> history.computedBy(line).isEmpty())
         .forEach(line -> lacking.add(DraftScript.typed(line.text())));

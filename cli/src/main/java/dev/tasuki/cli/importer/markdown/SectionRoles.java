@@ -45,6 +45,11 @@ public final class SectionRoles {
     return CONDITIONAL.matcher(title).find();
   }
 
+  /** Whether a heading says that its section is part of every run. */
+  static boolean isStep(String title) {
+    return isNumbered(title) && !isConditional(title);
+  }
+
   /** The runner that the commands are meant for; empty if nobody has said. */
   public Optional<String> runner() {
     return runner;

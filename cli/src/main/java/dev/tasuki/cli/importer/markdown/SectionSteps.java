@@ -6,6 +6,7 @@ import static dev.tasuki.cli.importer.markdown.Passages.text;
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftBody;
 import dev.tasuki.cli.importer.draft.DraftStep;
+import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.markdown.Part.Section;
 import dev.tasuki.cli.importer.markdown.SectionRoles.Role;
 import java.util.ArrayList;
@@ -69,13 +70,11 @@ public final class SectionSteps {
     }
     if (!announced.isEmpty()) {
       String text = Forms.paragraphs(List.of(draft.text("draft.ask.remaining"), text(announced)));
-      forms.decide(
+      forms.prose(
           steps,
-          "line",
           announced.getFirst().line(),
           draft.text("draft.title.remaining"),
-          Forms.pages(text),
-          Forms.WITHOUT_RUN);
+          Forms.pages(text));
     }
     if (!steps.isEmpty()) {
       steps.addFirst(
@@ -106,6 +105,8 @@ public final class SectionSteps {
     overview.forEach(item -> parts.replaceAll(part -> part.line() == item.line() ? item : part));
     String title = section.title().isEmpty() ? place(Math.max(1, section.line())) : section.title();
     Introductions introductions = new Introductions(section, inherited);
+    List<Section> instead = inSequence ? List.of() : replacements(section);
+    String hint = naming("draft.ask.instead", instead);
     int questions = 0;
     certainty.beginSection(section.line(), section.title());
     for (int at = 0; at < parts.size(); at++) {
@@ -121,7 +122,7 @@ public final class SectionSteps {
           List<Part> content = code.opensEditor() ? Passages.content(rest) : List.of();
           List<Part.Prose> earlier = unread.subList(0, Passages.beginningOfLead(unread));
           questions += earlier.isEmpty() ? 0 : 1;
-          show(steps, title, path, introductions, earlier);
+          show(steps, title, path, hint, introductions, earlier);
           int before = blocks.questions();
           blocks.add(
               steps,
@@ -134,6 +135,7 @@ public final class SectionSteps {
                   text(content),
                   Passages.following(rest.subList(content.size(), rest.size())),
                   later.notesOn(section),
+                  hint,
                   questions > 0));
           questions += blocks.questions() - before;
           content.forEach(part -> blocks.responder.read(part.line(), text(List.of(part))));
@@ -141,7 +143,7 @@ public final class SectionSteps {
           unread.clear();
         }
         case Section inner -> {
-          show(steps, title, path, introductions, unread);
+          show(steps, title, path, hint, introductions, unread);
           // What introduces the whole document would only lengthen every form.
           boolean near = inner.isTab() || (section.line() > 0 && !isWhole(section));
           List<String> above =
@@ -157,16 +159,22 @@ public final class SectionSteps {
             choice(steps, title, path, above, options);
             at += options.size() - 1;
           } else {
-            section(steps, inner, path, above, inSequence);
+            section(
+                steps,
+                inner,
+                path,
+                above,
+                inSequence,
+                section.hasCommands() && instead.contains(inner));
           }
         }
       }
     }
-    show(steps, title, path, introductions, unread);
+    show(steps, title, path, hint, introductions, unread);
     if (steps.isEmpty() && section.line() > 0) {
       // The heading may be the whole instruction.
       unread.add(new Part.Prose(section.line(), ""));
-      show(steps, title, path, introductions, unread);
+      show(steps, title, path, hint, introductions, unread);
     }
     boolean afterTabs =
         parts.stream()
@@ -178,6 +186,21 @@ public final class SectionSteps {
             ? reading("read", Math.max(1, section.line()), title, all)
             : List.of(),
         steps);
+  }
+
+  /** The subsections that may be another way to do what a section says, as nobody has said. */
+  private List<Section> replacements(Section section) {
+    boolean introduction = (section.line() == 0 || isWhole(section)) && !section.hasCommands();
+    return section.sections().stream()
+        .filter(one -> !introduction && roles.of(one) == Role.ASK && one.line() <= end)
+        .filter(one -> !one.isTab() && !SectionRoles.isStep(one.title()))
+        .filter(one -> one.all().anyMatch(Section::hasCommands))
+        .toList();
+  }
+
+  private String naming(String key, List<Section> sections) {
+    String titles = String.join(", ", sections.stream().map(Section::title).toList());
+    return sections.isEmpty() ? "" : draft.text(key, DraftText.shown(titles, 300)) + "\n";
   }
 
   private List<DraftStep> reading(String kind, int line, String title, String text) {
@@ -204,11 +227,13 @@ public final class SectionSteps {
       List<DraftStep> steps,
       String title,
       String path,
+      String hint,
       Introductions introductions,
       List<Part.Prose> unread) {
     if (!unread.isEmpty()) {
       boolean overview = unread.stream().anyMatch(announced::contains);
-      String question = overview ? draft.text("draft.ask.overview") : draft.text("draft.ask.prose");
+      String question =
+          overview ? draft.text("draft.ask.overview") : hint + draft.text("draft.ask.prose");
       String text =
           Forms.paragraphs(
               List.of(
@@ -225,13 +250,18 @@ public final class SectionSteps {
                       forms.under(introductions.above(line), most),
                       Forms.shortened(text(unread), 2 * most)),
               question);
-      forms.decide(steps, "line", line, title, pages, Forms.WITHOUT_RUN);
+      forms.prose(steps, line, title, pages);
       unread.clear();
     }
   }
 
   private void section(
-      List<DraftStep> steps, Section section, String path, List<String> above, boolean inSequence) {
+      List<DraftStep> steps,
+      Section section,
+      String path,
+      List<String> above,
+      boolean inSequence,
+      boolean mayReplace) {
     Role role = roles.of(section);
     boolean leadsThere = section.all().anyMatch(one -> one.line() == wanted.line());
     if (!leadsThere && (role == Role.OMIT || role == Role.SEPARATE || section.line() > end)) {
@@ -245,14 +275,14 @@ public final class SectionSteps {
     boolean sequence =
         role == Role.SEQUENCE || (inSequence && role == Role.ASK && !section.isTab());
     Body own = inside(section, below(path, section), above, sequence);
-    boolean numbered =
-        role == Role.ASK && !section.isTab() && SectionRoles.isNumbered(section.title());
+    boolean step = role == Role.ASK && !section.isTab() && SectionRoles.isStep(section.title());
     // A section with one form needs no second one to be skipped.
     boolean asksItself =
-        section.sections().isEmpty()
+        !mayReplace
+            && !SectionRoles.isConditional(section.title())
+            && section.sections().isEmpty()
             && own.steps().stream().filter(DraftStep::finishes).count() == 1;
-    boolean conditional = SectionRoles.isConditional(section.title());
-    if (sequence || leadsThere || isWhole(section) || (!conditional && (numbered || asksItself))) {
+    if (sequence || leadsThere || isWhole(section) || step || asksItself) {
       steps.addAll(own.afterReading());
       return;
     }
@@ -261,7 +291,9 @@ public final class SectionSteps {
     String text = text(section.parts());
     String question = draft.text("draft.ask.section", below(path, section));
     String hint =
-        draft.text("draft.ask.sectionHint") + (all ? "\n" + draft.text("draft.ask.order") : "");
+        naming("draft.ask.subsections", replacements(section))
+            + draft.text("draft.ask.sectionHint")
+            + (all ? "\n" + draft.text("draft.ask.order") : "");
     List<String> pages =
         Forms.pages(
             Forms.paragraphs(

@@ -62,7 +62,7 @@ final class ControlSteps {
       return Optional.empty();
     }
     settings.skip("halt");
-    String status = DraftText.line(DraftText.masked(settings.text("status")), 200);
+    String status = DraftText.shown(settings.text("status"), 200);
     boolean fails = !settings.isOff("fail") || status.equalsIgnoreCase("failed");
     String message = status.isEmpty() ? job.draft().text("rundeck.halted") : status;
     return Optional.of(

@@ -90,7 +90,7 @@ record JobCommand(
             .filter(text -> !text.isBlank())
             .findFirst()
             .orElseThrow();
-    return DraftText.line(DraftText.masked(readable(first)), 100);
+    return DraftText.shown(readable(first), 100);
   }
 
   /** The path and the query are left out, because they may be a credential. */

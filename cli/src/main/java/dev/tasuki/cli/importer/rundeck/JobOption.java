@@ -105,7 +105,7 @@ record JobOption(String parameter, String value, String delimiter, boolean mayBe
                     : draft.text("rundeck.option.suggested", String.join(", ", suggested)))
             .filter(part -> !part.isBlank())
             .toList();
-    return DraftText.line(DraftText.masked(String.join(" - ", parts)), 500);
+    return DraftText.shown(String.join(" - ", parts), 500);
   }
 
   boolean isSecret() {

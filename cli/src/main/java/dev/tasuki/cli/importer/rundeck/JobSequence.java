@@ -40,7 +40,7 @@ final class JobSequence {
         job.notes().decide(draft.text("rundeck.todo.logStep", place));
         fields.skip("type", "nodeStep", "description", "configuration");
       } else {
-        String words = DraftText.line(DraftText.masked(fields.peek("description")), 200);
+        String words = DraftText.shown(fields.peek("description"), 200);
         String id = DraftText.camel(words.replaceFirst("^((\\S+ ){3}\\S+) .*", "$1"));
         commands.add(
             JobCommand.of(

@@ -127,7 +127,7 @@ public final class RundeckJobs {
     if (fields.isOff("executionEnabled")) {
       job.notes().block(draft.text("rundeck.gap.disabled"));
     }
-    String title = DraftText.line(DraftText.masked(fields.text("name")), 100);
+    String title = DraftText.shown(fields.text("name"), 100);
     List<DraftStep> commands =
         new JobSequence(job, new JobReferences(job, this::find)).steps(title);
     if (commands.isEmpty()) {

@@ -62,6 +62,6 @@ public final class DependentStatements {
         statements.stream()
             .map(one -> (runs(one) ? "" : one.text().startsWith("!/") ? "#" : "# ") + one.text())
             .collect(Collectors.joining("\n"));
-    return new ShellStatement(Kind.COMPOUND, statements.getFirst().line(), text, false);
+    return new ShellStatement(Kind.COMPOUND, statements.getFirst().line(), text);
   }
 }

@@ -2,7 +2,6 @@ package dev.tasuki.cli.importer.shell;
 
 import dev.tasuki.cli.importer.draft.ShellQuoting;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -98,12 +97,8 @@ public final class ShellNames {
   private static Set<String> names(String code, Pattern statement) {
     Set<String> names = new LinkedHashSet<>();
     for (var found : statement.matcher(code).results().toList()) {
-      names.addAll(namesIn(PlaceholderSyntax.name(found)));
+      NAME.matcher(PlaceholderSyntax.name(found)).results().forEach(one -> names.add(one.group(1)));
     }
     return names;
-  }
-
-  private static List<String> namesIn(String words) {
-    return NAME.matcher(words).results().map(one -> one.group(1)).toList();
   }
 }

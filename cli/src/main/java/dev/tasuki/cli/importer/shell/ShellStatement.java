@@ -12,9 +12,8 @@ import java.util.regex.Pattern;
  *
  * @param line where it begins in its block, from 0
  * @param text without prompts
- * @param corrected whether characters were replaced, or lines joined, that a shell would not take
  */
-public record ShellStatement(Kind kind, int line, String text, boolean corrected) {
+public record ShellStatement(Kind kind, int line, String text) {
   public enum Kind {
     COMMAND,
     /** A loop, a condition, a function or a here-document. */
@@ -109,14 +108,13 @@ public record ShellStatement(Kind kind, int line, String text, boolean corrected
                   && (found.isEmpty() || typed.contains(" ")));
       inOutput = false;
       if (typed.startsWith("#")) {
-        found.add(
-            new ShellStatement(Kind.COMMENT, at, line.replaceFirst("^[#＃]+", "").strip(), false));
+        found.add(new ShellStatement(Kind.COMMENT, at, line.replaceFirst("^[#＃]+", "").strip()));
       } else if (verdict == CommandLines.Verdict.OTHER_INPUT && !inData) {
         at = otherInput(lines, at, found);
       } else if (!line.isEmpty() && (sure || (runs && !prompted && !inData))) {
         at = command(lines, at, prompted, found);
       } else if (!line.isEmpty()) {
-        found.add(new ShellStatement(Kind.OUTPUT, at, line, false));
+        found.add(new ShellStatement(Kind.OUTPUT, at, line));
         inOutput = true;
       }
       at++;
@@ -138,8 +136,7 @@ public record ShellStatement(Kind kind, int line, String text, boolean corrected
       end++;
     }
     found.add(
-        new ShellStatement(
-            Kind.UNCLEAR, first, String.join("\n", lines.subList(first, end)), false));
+        new ShellStatement(Kind.UNCLEAR, first, String.join("\n", lines.subList(first, end))));
     return end - 1;
   }
 
@@ -155,7 +152,6 @@ public record ShellStatement(Kind kind, int line, String text, boolean corrected
     StringBuilder code = new StringBuilder();
     Optional<String> here = Optional.empty();
     boolean compound = false;
-    boolean joined = false;
     boolean open = true;
     int at = first;
     for (; open && at < lines.size() && (here.isPresent() || at - first < MOST_LINES); at++) {
@@ -178,18 +174,15 @@ public record ShellStatement(Kind kind, int line, String text, boolean corrected
       if (!open && at + 1 < lines.size() && lines.get(at + 1).matches("\\s*--?[a-z].*")) {
         text.append(" \\");
         code.append(" \\");
-        joined = true;
         open = true;
       }
     }
     String written = text.toString();
-    String corrected = ShellCharacters.corrected(written);
     open |= CommandLines.isTooLong(written);
     found.add(
         compound || open
-            ? new ShellStatement(open ? Kind.UNCLEAR : Kind.COMPOUND, first, written, false)
-            : new ShellStatement(
-                Kind.COMMAND, first, corrected, joined || !corrected.equals(written)));
+            ? new ShellStatement(open ? Kind.UNCLEAR : Kind.COMPOUND, first, written)
+            : new ShellStatement(Kind.COMMAND, first, ShellCharacters.corrected(written)));
     return at - 1;
   }
 

@@ -256,7 +256,7 @@ final class SsmFlow {
       steps = draft.actions(origin, steps);
     } catch (NotUnderstoodException why) {
       List<String> choices = ways.stream().map(this::name).distinct().toList();
-      String rule = DraftText.line(DraftText.masked(origin.written()), 800);
+      String rule = DraftText.shown(origin.written(), 800);
       DraftStep ask =
           draft
               .ask(
