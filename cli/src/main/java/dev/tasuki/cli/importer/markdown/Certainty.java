@@ -199,7 +199,6 @@ final class Certainty {
       lose(Loss.ENVIRONMENT, line, command);
       return;
     }
-
     boolean inherits = ShellNames.readBy(command).stream().anyMatch(personal::containsKey);
     for (String name : ShellNames.setBy(command)) {
       // A form records its answers, and can take neither an array nor a place on another machine.

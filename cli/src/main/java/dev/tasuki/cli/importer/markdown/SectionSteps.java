@@ -291,9 +291,10 @@ public final class SectionSteps {
     String text = text(section.parts());
     String question = draft.text("draft.ask.section", below(path, section));
     String hint =
-        naming("draft.ask.subsections", replacements(section))
-            + draft.text("draft.ask.sectionHint")
-            + (all ? "\n" + draft.text("draft.ask.order") : "");
+        draft.text("draft.ask.sectionHint")
+            + "\n"
+            + naming("draft.ask.subsections", replacements(section))
+            + (all ? draft.text("draft.ask.order") : "");
     List<String> pages =
         Forms.pages(
             Forms.paragraphs(
