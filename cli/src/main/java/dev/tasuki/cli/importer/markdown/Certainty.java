@@ -166,6 +166,10 @@ final class Certainty {
         .toList();
   }
 
+  static Stream<String> sureCommandsIn(String prose) {
+    return commandsIn(prose).stream().filter(CommandLines::isCommand);
+  }
+
   /** Takes a statement that a script runs. */
   void automated(String statement) {
     personal.keySet().removeAll(ShellNames.setBy(statement));
@@ -195,7 +199,6 @@ final class Certainty {
       lose(Loss.ENVIRONMENT, line, command);
       return;
     }
-
     boolean inherits = ShellNames.readBy(command).stream().anyMatch(personal::containsKey);
     for (String name : ShellNames.setBy(command)) {
       // A form records its answers, and can take neither an array nor a place on another machine.
@@ -301,11 +304,7 @@ final class Certainty {
         && !(loggedOut
             && sessions.getLast().words().startsWith("ssh ")
             && sessions.getFirst().line() < sectionLine)) {
-      Cause session = sessions.getFirst();
-      return Optional.of(
-          report(
-              session.line() < sectionLine ? "draft.why.openSession" : "draft.why.session",
-              session));
+      return Optional.of(report("draft.why.session", sessions.getFirst()));
     }
     for (String name : ShellNames.readBy(command)) {
       if (personal.containsKey(name)) {
@@ -351,8 +350,7 @@ final class Certainty {
   }
 
   private String report(String key, Cause cause) {
-    String words = DraftText.line(DraftText.masked(cause.words()), 60);
-    String why = draft.text(key, words, String.valueOf(cause.line()));
+    String why = draft.text(key, DraftText.shown(cause.words(), 60), String.valueOf(cause.line()));
     reported.add(draft.text("draft.todo.uncertain", why));
     return why;
   }
