@@ -10,7 +10,9 @@
 <section class="card request waiting">
   <header>@template.parts.icon(name = "form")<span class="grow">${words.text("web.inbox.form")}</span></header>
   <div class="pad stack">
-    <h2 class="written">${card.headline()}</h2>
+    !{var text = card.headline().split("\n+", 2);}
+    <h2>${text[0]}</h2>
+    @if(text.length > 1)<p class="written as-typed">${text[1]}</p>@endif
     @template.run.warnings(card = card)
     @template.run.rows(rows = card.rows())
     @for(var action : actions)

@@ -198,6 +198,9 @@ final class BlockSteps {
       DraftOrigin shown =
           new DraftOrigin(origin.number(), place, title, DraftText.readable(task), task);
       for (DraftStep step : draft.byHand(shown, "", true, Map.of())) {
+        // The command is no safer for being typed, so it needs the approval that a script would.
+        step.set("risk", "disruptive")
+            .set("verify", Map.of("none", draft.text("draft.verify.open")));
         steps.add(step.set("when", new DraftStep.Condition(answer + " == 'manual'")));
       }
       return;
