@@ -38,7 +38,7 @@ final class NewActionTest {
         .contains('"' + change + '"');
     assertThat(project.resolve("runbooks/" + plugin + "-enable.yaml"))
         .content()
-        .contains("action: " + change + "\n", "action: " + plugin + ".get\n");
+        .contains(" " + change + ": {", " " + plugin + ".get: {");
     assertThat(project.resolve("tasuki.yml")).content().contains("\n  " + plugin + ":");
     assertThat(project.resolve("pom.xml")).content().contains("<artifactId>" + plugin + "<");
   }
