@@ -128,11 +128,26 @@ final class DeployedFromGit implements AutoCloseable {
           Deployment now = shop.deployed("api").get();
           return now.getStatus() != null
               && Objects.equals(
-                  now.getStatus().getObservedGeneration(), now.getMetadata().getGeneration());
+                  now.getStatus().getObservedGeneration(), now.getMetadata().getGeneration())
+              && (Boolean.TRUE.equals(now.getSpec().getPaused()) || hasReplicaSet(now));
         });
     // Times have whole seconds, so the first sync is dated back.
     Duration back = history.isEmpty() ? Duration.ofHours(1) : Duration.ZERO;
     noteSync(began.minus(back), Instant.now().minus(back));
+  }
+
+  /** If the replicas change too, the controller reports the generation before it makes this. */
+  private boolean hasReplicaSet(Deployment deployment) {
+    var pod = deployment.getSpec().getTemplate().getSpec();
+    return shop
+        .client()
+        .apps()
+        .replicaSets()
+        .inNamespace(shop.namespace())
+        .list()
+        .getItems()
+        .stream()
+        .anyMatch(set -> set.getSpec().getTemplate().getSpec().equals(pod));
   }
 
   /** A later sync that leaves the Deployment as it is. */
