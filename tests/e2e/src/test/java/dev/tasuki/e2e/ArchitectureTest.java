@@ -122,7 +122,8 @@ final class ArchitectureTest {
               "ProxyProbe",
               "GuardedSockets",
               "BoundedSockets", /* asks only the ports of its own parts */
-              "ServerPort"),
+              "ServerPort", /* binds, and never connects */
+              "Ports"),
           "java.net.URL.open(Connection|Stream)|com.nimbusds..*(DefaultResourceRetriever.<init>|HTTPRequest.send|Metadata.resolve)",
           Set.of());
 
