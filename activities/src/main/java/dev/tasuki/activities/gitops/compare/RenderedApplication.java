@@ -6,6 +6,7 @@ import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.gitops.render.Recipe;
 import dev.tasuki.activities.gitops.render.SourcePath;
+import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.kubernetes.control.Control;
 import dev.tasuki.activities.kubernetes.control.Controller;
 import dev.tasuki.activities.outbound.SystemFailure;
@@ -55,6 +56,12 @@ public record RenderedApplication(List<Controller> chain, RenderingContext conte
       }
     }
     throw last;
+  }
+
+  /** With the settings that another rendering had. */
+  RenderedApplication asIn(RenderedState other) {
+    return new RenderedApplication(
+        other.levels().stream().map(RenderedState.Level::controller).toList(), context);
   }
 
   public Controller nearest() {
@@ -139,6 +146,8 @@ public record RenderedApplication(List<Controller> chain, RenderingContext conte
                         Text.of("trace.not-in-parent", parent.controller().shown(), child.shown())))
             .deepCopy();
     definition.withObject("/metadata").put("namespace", child.namespace());
+    // Only the status shows which tool, and which version of it, the controller has used.
+    definition.set("status", ObjectTrees.copyOf(child.object().path("status")));
     return definition;
   }
 

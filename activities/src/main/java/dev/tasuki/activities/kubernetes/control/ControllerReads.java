@@ -42,9 +42,10 @@ final class ControllerReads {
           "HorizontalPodAutoscaler", "autoscaling/v2/horizontalpodautoscalers",
           "ConfigMap", "/v1/configmaps");
 
-  /** The groups of the kinds whose version differs between the releases that are in use. */
+  /** The groups of the other kinds, whose version is looked up since it may differ. */
   private static final Map<String, String> GROUPS =
       Map.of(
+          "Deployment", "apps",
           "HelmRepository", "source.toolkit.fluxcd.io",
           "OCIRepository", "source.toolkit.fluxcd.io",
           "HelmChart", "source.toolkit.fluxcd.io",

@@ -3,12 +3,14 @@ package dev.tasuki.activities.gitops.render.argocd;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.gitops.render.ClusterFacts;
 import dev.tasuki.activities.gitops.render.NotRendered;
+import dev.tasuki.activities.gitops.render.files.ControllerVersion;
 import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.Source;
 import dev.tasuki.activities.gitops.render.files.UsedSources;
 import dev.tasuki.activities.gitops.render.helm.Capabilities;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -38,6 +40,22 @@ record ApplicationFacts(JsonNode object, UsedSources sources, ClusterFacts clust
   /** An entry of the ConfigMap {@code argocd-cm}. */
   String setting(String key) {
     return settingsIn(controllerNamespace()).path("data").path(key).asText();
+  }
+
+  /** By the image of its repository server, or by the label that its chart sets. */
+  Optional<ControllerVersion> version() {
+    JsonNode labels = settingsIn(controllerNamespace()).at("/metadata/labels");
+    return ControllerVersion.of(
+            cluster.get("Deployment", controllerNamespace(), "argocd-repo-server"))
+        .or(() -> ControllerVersion.in(labels.path("app.kubernetes.io/version").asText()));
+  }
+
+  /**
+   * The tool that Argo CD has used for a source, such as {@code Helm}; empty if it has not said.
+   */
+  String reportedTool(int source) {
+    boolean several = !object.at("/spec/sources").isEmpty();
+    return object.at(several ? "/status/sourceTypes/" + source : "/status/sourceType").asText();
   }
 
   List<JsonNode> sourceList() {

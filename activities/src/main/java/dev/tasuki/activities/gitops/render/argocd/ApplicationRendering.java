@@ -33,15 +33,22 @@ public final class ApplicationRendering {
       throws NotRendered {
     ApplicationFacts application = new ApplicationFacts(object, sources, cluster);
     List<Rendering> parts = new ArrayList<>();
+    int position = 0;
     for (JsonNode source : application.sourceList()) {
       String url = ObjectTrees.text(source.path("repoURL"));
       String chart = ObjectTrees.text(source.path("chart"));
       String revision = ObjectTrees.text(source.path("targetRevision"));
+      String tool = application.reportedTool(position++);
       if (url.isEmpty()) {
         throw WhyNot.of(Text.of("render.no-source", application.name()));
       } else if (source.hasNonNull("plugin")) {
         throw plugin(source);
+      } else if (tool.equals("Plugin")) {
+        throw WhyNot.of(Text.of("render.discovered-plugin", application.name()));
       } else if (url.startsWith("oci://")) {
+        if (!tool.matches("|Helm") || !ObjectTrees.text(source.path("path")).matches("[./]*")) {
+          throw WhyNot.of(Text.of("render.oci-files", url));
+        }
         parts.add(HelmSource.remote(application, source, RemoteChart.at(url, revision)));
       } else if (!chart.isEmpty()) {
         parts.add(HelmSource.remote(application, source, new RemoteChart(url, chart, revision)));

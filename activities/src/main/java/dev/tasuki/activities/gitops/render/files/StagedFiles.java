@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -100,6 +101,15 @@ public final class StagedFiles {
 
   public void link(String path, String target) throws NotRendered {
     links.put(checked(path), TreePaths.from(TreePaths.parent(path), checked(target)));
+  }
+
+  /** Of the files, without links. */
+  public List<String> paths() {
+    return List.copyOf(files.keySet());
+  }
+
+  public byte[] read(String path) throws NotRendered {
+    return Objects.requireNonNull(files.get(path)).read();
   }
 
   public void remove(String path) {

@@ -7,26 +7,26 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.hash.Hashing;
 import dev.tasuki.activities.gitops.render.ClusterFacts;
 import dev.tasuki.activities.gitops.render.NotRendered;
+import dev.tasuki.activities.gitops.render.files.ControllerVersion;
 import dev.tasuki.activities.gitops.render.files.ObjectTrees;
 import dev.tasuki.activities.gitops.render.files.RenderRunner;
 import dev.tasuki.activities.gitops.render.files.Rendering;
 import dev.tasuki.activities.gitops.render.files.UsedSources;
 import dev.tasuki.activities.gitops.render.files.WhyNot;
 import dev.tasuki.activities.gitops.render.helm.Capabilities;
+import dev.tasuki.activities.gitops.render.helm.Chart;
+import dev.tasuki.activities.gitops.render.helm.HelmFour;
 import dev.tasuki.activities.gitops.render.helm.HelmTemplate;
-import dev.tasuki.activities.gitops.render.helm.HelmTemplate.Content;
 import dev.tasuki.activities.gitops.render.kustomize.KustomizeBuild;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Renders a HelmRelease, without the values that it takes from Secrets. */
 public final class ReleaseRendering {
   private static final int LONGEST_NAME = 53;
   private static final int HASH_LENGTH = 12;
-  private static final Pattern QUOTED = Pattern.compile("(?s)'.*'|\".*\"");
 
   private ReleaseRendering() {}
 
@@ -34,29 +34,40 @@ public final class ReleaseRendering {
       throws NotRendered {
     FluxObject release = new FluxObject(object, cluster);
     JsonNode spec = release.spec();
+    JsonNode controller = cluster.get("Deployment", "flux-system", "helm-controller");
+    // Both the form of the history and Helm 4 came with 1.5.
+    boolean helmFour =
+        ControllerVersion.of(controller)
+            .map(version -> version.isAtLeast(1, 5))
+            .orElse(object.at("/status/history/0").has("apiVersion"));
+    Chart chart = ReleaseChart.of(release, sources);
     HelmTemplate template =
         new HelmTemplate(
-            ReleaseChart.of(release, sources),
+            helmFour ? HelmFour.of(chart) : chart,
             nameOf(release),
             ObjectTrees.text(spec.path("targetNamespace"), release.namespace()));
     template.capabilities(new Capabilities(cluster.kubernetesVersion(), cluster.apiVersions()));
-
-    for (JsonNode reference : spec.path("valuesFrom")) {
-
-      addValues(template, release, reference);
-    }
-    template.values("values", Content.of(ObjectTrees.copyOf(spec.path("values"))));
+    ReleaseValues.addTo(template, release);
     if (!spec.at("/install/crds").asText().equals("Skip")) {
       template.option("--include-crds");
     }
+    String byDefault =
+        !helmFour && object.at("/status/history").has(0) ? "nohooks" : strategyOf(controller);
+    String strategy = ObjectTrees.text(spec.path("postRenderStrategy"), byDefault);
+    return runner -> postRendered(release, template.objects(runner), strategy, runner);
+  }
 
-    return runner -> {
-      List<JsonNode> objects = template.objects(runner);
-      for (JsonNode renderer : spec.path("postRenderers")) {
-        objects = postRendered(objects, renderer.path("kustomize"), runner);
-      }
-      return release.withCommonMetadata(objects);
-    };
+  /** Whether post-renderers get the hooks by default; empty if the controller cannot be read. */
+  private static String strategyOf(JsonNode controller) {
+    boolean asHelmThree = controller.path("spec").toString().contains("UseHelm3Defaults=true");
+    return ControllerVersion.of(controller)
+        .map(
+            version ->
+                version.isAtLeast(1, 6)
+                    ? !asHelmThree
+                    : version.isAtLeast(1, 5) && !version.isAtLeast(1, 5, 4))
+        .map(hooks -> hooks ? "combined" : "nohooks")
+        .orElse("");
   }
 
   private static String nameOf(FluxObject release) {
@@ -72,38 +83,32 @@ public final class ReleaseRendering {
     return name.substring(0, LONGEST_NAME - HASH_LENGTH - 1) + "-" + hash;
   }
 
-  private static void addValues(HelmTemplate template, FluxObject release, JsonNode reference)
+  private static List<JsonNode> postRendered(
+      FluxObject release, List<JsonNode> objects, String strategy, RenderRunner runner)
       throws NotRendered {
-    String key = ObjectTrees.text(reference.path("valuesKey"), "values.yaml");
-    String name = reference.path("name").asText();
-    String path = ObjectTrees.text(reference.path("targetPath"));
-    JsonNode entry = release.dataOf(reference).path(key);
-    String text = entry.asText();
-    if (entry.isMissingNode()) {
-      if (reference.path("kind").asText().equals("ConfigMap")
-          && !reference.path("optional").asBoolean()) {
-        throw WhyNot.of(Text.of("render.no-key", name, key));
+    Predicate<JsonNode> isHook = one -> one.at("/metadata/annotations").has("helm.sh/hook");
+    List<JsonNode> hooks = objects.stream().filter(isHook).toList();
+    List<JsonNode> others = objects.stream().filter(isHook.negate()).toList();
+    if (!strategy.matches("nohooks|separate")) {
+      List<JsonNode> all = patched(release, objects, runner);
+      if (strategy.isEmpty() && !all.containsAll(release.withCommonMetadata(hooks))) {
+        throw WhyNot.of(Text.of("render.hook-strategy", release.name()));
       }
-    } else if (path.isEmpty()) {
-      template.values(name, Content.of(text.getBytes(UTF_8)));
-    } else if (reference.path("literal").asBoolean()) {
-      template.setFile(path, Content.of(text.getBytes(UTF_8)));
-    } else if (QUOTED.matcher(text).matches()) {
-      template.option("--set-string=" + path + "=" + text.replaceAll("^['\"]+|['\"]+$", ""));
-    } else {
-      template.option("--set=" + path + "=" + text);
+      return all;
     }
+    List<JsonNode> apart =
+        strategy.equals("nohooks") || hooks.isEmpty() ? hooks : patched(release, hooks, runner);
+    return Stream.concat(patched(release, others, runner).stream(), apart.stream()).toList();
   }
 
-  /** Helm does not give its hooks to a post-renderer. */
-  private static List<JsonNode> postRendered(
-      List<JsonNode> objects, JsonNode settings, RenderRunner runner) throws NotRendered {
-    Predicate<JsonNode> isHook = one -> one.at("/metadata/annotations").has("helm.sh/hook");
-    ObjectNode kustomization = ObjectTrees.newObject();
-    Overlay.add(kustomization, settings);
-    List<JsonNode> changed =
-        KustomizeBuild.over(
-            objects.stream().filter(isHook.negate()).toList(), kustomization, runner);
-    return Stream.concat(changed.stream(), objects.stream().filter(isHook)).toList();
+  private static List<JsonNode> patched(
+      FluxObject release, List<JsonNode> objects, RenderRunner runner) throws NotRendered {
+    List<JsonNode> changed = objects;
+    for (JsonNode renderer : release.spec().path("postRenderers")) {
+      ObjectNode kustomization = ObjectTrees.newObject();
+      Overlay.add(kustomization, renderer.path("kustomize"));
+      changed = KustomizeBuild.over(changed, kustomization, runner);
+    }
+    return release.withCommonMetadata(changed);
   }
 }
