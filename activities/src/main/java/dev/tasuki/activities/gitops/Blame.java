@@ -3,13 +3,11 @@ package dev.tasuki.activities.gitops;
 import dev.tasuki.activities.gitops.compare.FieldHistory;
 import dev.tasuki.activities.gitops.compare.FieldItems;
 import dev.tasuki.activities.gitops.compare.ObjectField;
-import dev.tasuki.activities.gitops.compare.RenderedApplication;
 import dev.tasuki.activities.gitops.compare.RenderedDifference;
 import dev.tasuki.activities.gitops.compare.RenderedObjects;
 import dev.tasuki.activities.gitops.compare.RenderedState;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -47,12 +45,8 @@ record Blame(
 
   /** Goes back until each field has the value of the last good release. */
   static Optional<Blame> ofRelease(
-      RenderedApplication application,
-      RenderedState start,
-      List<FaultyFields.Field> fields,
-      List<ObjectField> kept)
+      FieldHistory history, List<FaultyFields.Field> fields, List<ObjectField> kept)
       throws IOException {
-    FieldHistory history = history(application, start, fields, Instant.MIN);
     List<FieldHistory.Change> changes = new ArrayList<>();
     List<FaultyFields.Field> open = new ArrayList<>(fields);
     Map<ObjectField, String> wanted = new LinkedHashMap<>();
@@ -98,13 +92,11 @@ record Blame(
    * one.
    */
   static Optional<Blame> ofValues(
-      RenderedApplication application,
+      FieldHistory history,
       RenderedState start,
       List<FaultyFields.Field> fields,
-      Instant now,
       Predicate<FieldHistory.Change> isRecent)
       throws IOException {
-    FieldHistory history = history(application, start, fields, now.minus(RECENT));
     List<FieldHistory.Change> recent = new ArrayList<>();
     boolean amounts = fields.stream().allMatch(field -> field.field().isAmount());
     boolean unknown = FaultyFields.areGuesses(fields);
@@ -157,15 +149,6 @@ record Blame(
       }
     }
     return false;
-  }
-
-  private static FieldHistory history(
-      RenderedApplication application,
-      RenderedState start,
-      List<FaultyFields.Field> fields,
-      Instant since) {
-    return new FieldHistory(
-        application, start, fields.stream().map(FaultyFields.Field::field).toList(), since);
   }
 
   /**

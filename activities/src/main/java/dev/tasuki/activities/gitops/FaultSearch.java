@@ -9,6 +9,7 @@ import dev.tasuki.activities.gitops.compare.RenderedState;
 import dev.tasuki.activities.gitops.compare.RenderingContext;
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.kubernetes.control.Control;
+import dev.tasuki.activities.kubernetes.control.Controller;
 import dev.tasuki.activities.kubernetes.control.GitSource;
 import dev.tasuki.catalogue.gitops.TraceFault;
 import dev.tasuki.values.message.Text;
@@ -47,7 +48,17 @@ record FaultSearch(FaultyFields fault, Control control, RenderingContext context
     }
     RenderedApplication application = shown.get().application();
     List<FaultyFields.Field> fields = fault.suspects(shown.get().fields());
-    Optional<Blame> blame = blame(shown.get(), fields);
+    FieldHistory history =
+        new FieldHistory(
+            application,
+            shown.get().rendering(),
+            fields.stream().map(FaultyFields.Field::field).toList(),
+            fault.rollBack() ? Instant.MIN : now.minus(Blame.RECENT));
+    Optional<Blame> found = blame(history, shown.get(), fields);
+    Text lost = lostSettings(shown.get().rendering(), found);
+    // With other settings, an earlier value may never have run, unless a revision still has it.
+    Optional<Blame> blame =
+        found.filter(one -> lost.isEmpty() || (fault.rollBack() && !one.wanted().isEmpty()));
     Optional<FaultySync> sync = blame.flatMap(one -> syncOf(one.named()));
     Text origin =
         blame
@@ -61,7 +72,9 @@ record FaultSearch(FaultyFields fault, Control control, RenderingContext context
     FixPlan plan = new FixPlan(application, shown.get().rendering(), fields, blame);
     try {
       Text pinned = PinnedSources.inGit(control, context.revisions());
-      return plan.at(application.at(heads), pinned).blaming(origin, sync);
+      return plan.at(application.at(heads), pinned)
+          .blaming(origin, sync)
+          .noting(history.doubt(), lost);
     } catch (NotRendered e) {
       return plan.none(Text.of("trace.not-rendered", application.nearest().shown(), e.why()))
           .blaming(origin, sync);
@@ -83,16 +96,31 @@ record FaultSearch(FaultyFields fault, Control control, RenderingContext context
     return Optional.empty();
   }
 
-  private Optional<Blame> blame(Shown shown, List<FaultyFields.Field> fields) throws IOException {
+  /** Says so if the commits were rendered with settings that are younger than they are. */
+  private Text lostSettings(RenderedState rendering, Optional<Blame> blame) {
+    Controller top = rendering.levelsUpToSettings().getLast().controller();
+    Instant since =
+        blame
+            .map(one -> Instant.ofEpochSecond(one.changes().getLast().commit().getCommitTime()))
+            .orElse(fault.rollBack() ? Instant.MIN : now.minus(Blame.RECENT));
+    return context
+        .lastChangeWithoutHistory(top)
+        .filter(since::isBefore)
+        .map(at -> Text.of("trace.settings-lost", top.shown(), at))
+        .orElse(Text.EMPTY);
+  }
+
+  private Optional<Blame> blame(FieldHistory history, Shown shown, List<FaultyFields.Field> fields)
+      throws IOException {
     if (!fault.rollBack()) {
-      return Blame.ofValues(shown.application(), shown.rendering(), fields, now, this::isRecent);
+      return Blame.ofValues(history, shown.rendering(), fields, this::isRecent);
     }
     List<ObjectField> kept =
         shown.fields().stream()
             .filter(field -> !fields.contains(field))
             .map(FaultyFields.Field::field)
             .toList();
-    return Blame.ofRelease(shown.application(), shown.rendering(), fields, kept);
+    return Blame.ofRelease(history, fields, kept);
   }
 
   private boolean isRecent(FieldHistory.Change change) {

@@ -3,7 +3,9 @@ package dev.tasuki.activities.gitops;
 import dev.tasuki.activities.kubernetes.control.Controller;
 import dev.tasuki.catalogue.gitops.TraceFault;
 import dev.tasuki.values.message.Text;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The result of tracing a fault to a repository.
@@ -54,6 +56,12 @@ record GitFinding(
 
   static GitFinding nothing(Text why, TraceFault.GitFix fault) {
     return new GitFinding(Way.NOTHING, Text.EMPTY, why, fault, Optional.empty(), Optional.empty());
+  }
+
+  GitFinding noting(Text... more) {
+    List<Text> notes =
+        Stream.concat(Stream.of(note), Stream.of(more)).filter(one -> !one.isEmpty()).toList();
+    return new GitFinding(way, origin, Text.join(" ", notes), fix, reader, sync);
   }
 
   GitFinding blaming(Text commit, Optional<FaultySync> brought) {

@@ -1,6 +1,9 @@
 package dev.tasuki.activities.gitops.compare;
 
 import dev.tasuki.activities.git.RepositoryCopy;
+import dev.tasuki.activities.git.ShortHash;
+import dev.tasuki.activities.gitops.render.NotRendered;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,6 +20,7 @@ import org.eclipse.jgit.util.RawParseUtils;
 /**
  * The commits at which some rendered fields changed, from one state backwards. The commits of
  * several branches are taken in the order of their times, and each branch by its first parents.
+ * Each commit is rendered with the settings that it had, as far as the cluster has kept them.
  */
 public final class FieldHistory {
   /** After so many commits that changed an input but not the fields, it takes growing strides. */
@@ -24,10 +28,20 @@ public final class FieldHistory {
 
   private static final int MOST_BROKEN = 5;
 
-  private final RenderedApplication application;
   private final List<ObjectField> fields;
-  private final List<Branch> branches;
   private final Instant since;
+
+  /** Those that are still behind the position, the latest first. */
+  private final List<SettingsChange> settings;
+
+  /** A state is rendered with the first of these settings that can render it. */
+  private List<RenderedApplication> applications;
+
+  /** The sync at whose commits the steps end. */
+  private Optional<SettingsChange.Sync> floor;
+
+  private List<Branch> branches;
+  private Text doubt = Text.EMPTY;
 
   /** Each state is the one before it with one commit taken back. */
   private final List<Step> steps = new ArrayList<>();
@@ -42,11 +56,12 @@ public final class FieldHistory {
   public record Change(Branch branch, RevCommit commit, RenderedState before, RenderedState after) {
     /** Whether the commit changed how a parent defines the application. */
     public boolean isOfParent() {
-      return !before
-          .levels()
-          .getFirst()
-          .definition()
-          .equals(after.levels().getFirst().definition());
+      return before.levels().size() > 1
+          && !before
+              .levels()
+              .getFirst()
+              .definition()
+              .equals(after.levels().getFirst().definition());
     }
 
     public boolean changes(ObjectField field) {
@@ -62,7 +77,9 @@ public final class FieldHistory {
       RenderedState start,
       List<ObjectField> fields,
       Instant since) {
-    this.application = application;
+    this.applications = List.of(application);
+    this.settings = SettingsChange.behind(start, since);
+    this.floor = settings.stream().findFirst().map(SettingsChange::after);
     this.fields = List.copyOf(fields);
     this.branches = start.branches();
     this.since = since;
@@ -74,11 +91,12 @@ public final class FieldHistory {
   public Optional<Change> next() throws IOException {
     int other = firstDifferent();
     if (other < 0) {
-      return Optional.empty();
+      return !settings.isEmpty() && passesSettings(settings.getFirst()) ? next() : Optional.empty();
     }
+    GitState first = steps.get(other).state();
     Branch branch = steps.get(other).moved().orElseThrow();
     RevCommit commit = steps.get(other - 1).state().commit(branch);
-    RenderedState after = application.ifValid(steps.get(other - 1).state()).orElse(current);
+    RenderedState after = valid(other - 1).orElse(current);
     // A commit that could not be rendered may have brought the value, which the next one showed.
     for (int broken = 0; broken < MOST_BROKEN && other >= 0; broken++) {
       Optional<RenderedState> before = valid(other);
@@ -91,12 +109,85 @@ public final class FieldHistory {
       }
       other = nextRelevant(other);
     }
+    try {
+      var _ = applications.getFirst().at(first);
+    } catch (NotRendered e) {
+      if (Instant.ofEpochSecond(commit.getCommitTime()).isAfter(since)) {
+        doubt = Text.of("trace.past-unrendered", ShortHash.of(commit.name()), e.why());
+      }
+    }
     return Optional.empty();
+  }
+
+  /** What the commits that were returned do not explain; empty for nothing. */
+  public Text doubt() {
+    return doubt;
+  }
+
+  /** Goes on behind a change of the settings, unless that may itself have changed the fields. */
+  private boolean passesSettings(SettingsChange change) throws IOException {
+    RenderedApplication later = applications.getFirst();
+    GitState reached = steps.getLast().state();
+    String shown = change.application().shown();
+    RenderedState then;
+    try {
+      then = change.renderBefore(reached, later.context());
+    } catch (NotRendered e) {
+      doubt = Text.of("trace.settings-unrendered", shown, change.names(), e.why());
+      return false;
+    }
+    if (!hasObjects(then)) {
+      return false;
+    }
+    if (values(then).equals(values(current))) {
+      return goOnWithEarlierSettings(then);
+    }
+    // The fields changed between the two syncs. A commit did it if either settings show that.
+    boolean searched = floor.equals(Optional.of(change.before()));
+    Optional<RenderedState> sooner = later.ifValid(then.state()).filter(this::hasObjects);
+    if (!searched && sooner.map(this::values).equals(Optional.of(values(then)))) {
+      return goOn(List.of(later), reached, Optional.of(change.before()));
+    }
+    GitState both = then.state();
+    for (Branch branch : branches) {
+      both = both.with(branch, reached.commit(branch));
+    }
+    Optional<RenderedState> longer = later.asIn(then).ifValid(both).filter(this::hasObjects);
+    if (longer.map(this::values).equals(Optional.of(values(current)))) {
+      return goOnWithEarlierSettings(longer.orElseThrow());
+    }
+    doubt = Text.of("trace.by-settings", shown, change.names());
+    // The settings follow a commit, such as one that moves a folder.
+    return !searched
+        && sooner.isEmpty()
+        && goOn(List.of(later, later.asIn(then)), reached, Optional.of(change.before()));
+  }
+
+  private boolean goOnWithEarlierSettings(RenderedState from) {
+    settings.removeFirst();
+    current = from;
+    branches = from.branches();
+    return goOn(
+        List.of(applications.getFirst().asIn(from)),
+        from.state(),
+        settings.stream().findFirst().map(SettingsChange::after));
+  }
+
+  private boolean goOn(
+      List<RenderedApplication> with, GitState from, Optional<SettingsChange.Sync> until) {
+    applications = with;
+    floor = until;
+    position = 0;
+    exhausted.clear();
+    steps.clear();
+    steps.add(new Step(from, Optional.empty()));
+    return true;
   }
 
   /** For a merge, the commit that made the change on the merged branch. */
   public Optional<RevCommit> within(Change merge) throws IOException {
     RepositoryCopy copy = merge.branch().copy();
+    RenderedApplication application = applications.getFirst().asIn(merge.after());
     Optional<RevCommit> merged =
         merge.commit().getParentCount() == 2
             ? copy.commit(merge.commit().getParent(1).name())
@@ -108,7 +199,7 @@ public final class FieldHistory {
     }
     List<ObjectField> changed = fields.stream().filter(merge::changes).toList();
     FieldHistory inner = new FieldHistory(application, side.get(), changed, Instant.MAX);
-    inner.exhausted.addAll(branches);
+    inner.exhausted.addAll(inner.branches);
     inner.exhausted.remove(merge.branch());
     Optional<Change> found =
         inner.values(side.get()).equals(inner.values(merge.after()))
@@ -176,11 +267,15 @@ public final class FieldHistory {
     return !valid(step).map(this::values).equals(Optional.of(values(current)));
   }
 
-  /** A state without the object is one before its beginning. */
   private Optional<RenderedState> valid(int step) {
-    return application
-        .ifValid(steps.get(step).state())
-        .filter(rendering -> fields.stream().allMatch(rendering.manifests()::has));
+    return applications.stream()
+        .flatMap(one -> one.ifValid(steps.get(step).state()).filter(this::hasObjects).stream())
+        .findFirst();
+  }
+
+  /** A state without the object is one before its beginning. */
+  private boolean hasObjects(RenderedState rendering) {
+    return fields.stream().allMatch(rendering.manifests()::has);
   }
 
   /** An amount that is written in another unit is the same. */
@@ -201,7 +296,9 @@ public final class FieldHistory {
       }
       Branch branch = newest.get();
       Optional<RevCommit> parent = branch.copy().parent(last.commit(branch));
-      if (parent.isPresent()) {
+      if (floor.isPresent() && floor.get().includes(branch, last.commit(branch))) {
+        exhausted.add(branch);
+      } else if (parent.isPresent()) {
         steps.add(new Step(last.with(branch, parent.get()), newest));
       } else if (steps.size() - 1 > known) {
         break;

@@ -38,6 +38,17 @@ public record RenderedState(GitState state, List<Level> levels) {
     return levels.getFirst().manifests();
   }
 
+  /**
+   * Up to the controller whose settings come from the cluster. An ApplicationSet that reads nothing
+   * from Git is left out, because the history of its Application shows what it did.
+   */
+  public List<Level> levelsUpToSettings() {
+    Level top = levels.getLast();
+    return top.controller().deploys() || !top.paths().isEmpty()
+        ? levels
+        : levels.subList(0, levels.size() - 1);
+  }
+
   public List<Branch> branches() {
     return levels.stream().flatMap(level -> level.paths().keySet().stream()).distinct().toList();
   }

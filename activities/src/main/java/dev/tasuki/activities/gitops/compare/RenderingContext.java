@@ -9,10 +9,15 @@ import dev.tasuki.activities.gitops.render.Renderer;
 import dev.tasuki.activities.gitops.render.program.ChartArchives;
 import dev.tasuki.activities.kubernetes.control.Controller;
 import dev.tasuki.activities.kubernetes.control.ControllerSearch;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** What one piece of work needs for its renderings. It reads each object of a cluster once. */
 public final class RenderingContext {
@@ -53,6 +58,34 @@ public final class RenderingContext {
     return objects.computeIfAbsent(
         List.of(controller.cluster(), kind, namespace, name),
         _ -> controllers.beside(controller, kind, namespace, name));
+  }
+
+  /**
+   * When settings were last changed that a rendering has taken from the cluster, and of which there
+   * is no history: those of a controller other than an Application, and the objects that it uses.
+   */
+  public Optional<Instant> lastChangeWithoutHistory(Controller top) {
+    return Stream.concat(Stream.of(top.object()), objects.values().stream())
+        .filter(_ -> !top.kind().equals(Controller.APPLICATION))
+        .filter(one -> !one.path("kind").asText().equals("Deployment"))
+        .flatMap(RenderingContext::changesOf)
+        .max(Comparator.naturalOrder());
+  }
+
+  private static Stream<Instant> changesOf(JsonNode object) {
+    Instant created = ApiFields.time(object.at("/metadata/creationTimestamp"));
+    return object
+        .at("/metadata/managedFields")
+        .valueStream()
+        .filter(
+            entry ->
+                entry.path("fieldsV1").has("f:data")
+                    || entry
+                        .at("/fieldsV1/f:spec")
+                        .propertyStream()
+                        .anyMatch(field -> !field.getKey().matches("f:(suspend|interval)")))
+        .map(entry -> ApiFields.time(entry.path("time")))
+        .filter(created::isBefore);
   }
 
   /** What the parents have rendered takes the place of the cluster's objects. */

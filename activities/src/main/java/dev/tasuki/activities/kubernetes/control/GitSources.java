@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Reads from the objects of Argo CD and Flux what they deploy from Git, and when they did. */
 final class GitSources {
@@ -59,8 +60,9 @@ final class GitSources {
         }
       }
     }
-    List<GitSource.Sync> syncs = history(application.object(), entry -> hash(entry.at(revision)));
-    String applied = hash(status.at("/operationState/syncResult" + revision));
+    List<GitSource.Sync> syncs =
+        history(application.object(), entry -> commitOf(source, all, entry));
+    String applied = commitOf(source, all, status.at("/operationState/syncResult"));
     String branch = source.path("targetRevision").asText().replaceFirst("^(HEAD$|refs/heads/)", "");
     return new GitSource(
         application,
@@ -73,6 +75,17 @@ final class GitSources {
         applied.isEmpty() && !syncs.isEmpty() ? syncs.getLast().commit() : applied,
         syncs,
         new GitSource.Fetcher(Controller.APPLICATION, application.namespace(), application.name()));
+  }
+
+  /** A sync may have had other sources, or the same ones in another order. */
+  private static String commitOf(JsonNode source, List<JsonNode> all, JsonNode sync) {
+    JsonNode then = sync.path("sources");
+    int position =
+        IntStream.concat(IntStream.of(all.indexOf(source)), IntStream.range(0, then.size()))
+            .filter(i -> then.path(i).path("repoURL").equals(source.path("repoURL")))
+            .findFirst()
+            .orElse(all.indexOf(source));
+    return hash(sync.at(sync.path("revisions").isEmpty() ? "/revision" : "/revisions/" + position));
   }
 
   /** An old entry lacks the time at which its sync began. */

@@ -46,6 +46,7 @@ final class DeployedFromGit implements AutoCloseable {
   static final String APP = "shop";
   private static final String API = "Deployment/api";
   private static final String BRANCH = "tasuki/fix";
+  private static final String KUSTOMIZE_API = "kustomize.toolkit.fluxcd.io/v1";
 
   /** A declared Helm repository that does not answer. */
   final String deadCharts = "http://127.0.0.1:" + Ports.free();
@@ -57,6 +58,7 @@ final class DeployedFromGit implements AutoCloseable {
   private final List<Map<String, Object>> history = new ArrayList<>();
   private String head = "";
   private boolean opened;
+  private boolean flux;
 
   /** The source is the inside of a flow mapping, such as {@code path: apps/shop}. */
   DeployedFromGit(Shop shop, Path folder, String source) throws IOException {
@@ -85,10 +87,97 @@ final class DeployedFromGit implements AutoCloseable {
         kind: Application
         metadata: { name: %s }
         spec:
-          source: { repoURL: "%s/acme/deploy.git", targetRevision: main, %s }
           syncPolicy: { automated: { selfHeal: true } }
         """
-            .formatted(APP, server.site(), source));
+            .formatted(APP));
+    configure(source);
+  }
+
+  /** Sets the sources of the Application, as a change outside Git does. */
+  void configure(String... settings) {
+    List<Map<String, Object>> sources = new ArrayList<>();
+    for (String one : settings) {
+      Map<String, Object> source =
+          new TreeMap<>(
+              Map.of("repoURL", server.site() + "/acme/deploy.git", "targetRevision", "main"));
+      source.putAll(
+          Json.tree(
+              shop.client()
+                  .getKubernetesSerialization()
+                  .unmarshal("---\n{ " + one + " }", Map.class)));
+      sources.add(source);
+    }
+    applications.edit(
+        APP,
+        application -> {
+          Map<String, Object> spec = application.get("spec");
+          spec.keySet().removeAll(List.of("source", "sources"));
+          spec.putAll(
+              sources.size() > 1
+                  ? Map.of("sources", sources)
+                  : Map.of("source", sources.getFirst()));
+          return application;
+        });
+  }
+
+  /** Makes the Application that of an ApplicationSet whose template has its present settings. */
+  void generateFromList() {
+    CustomResources sets =
+        CustomResources.install(
+            shop, "applicationset-crd.yaml", "argoproj.io/v1alpha1", "ApplicationSet");
+    shop.create(
+        """
+        apiVersion: argoproj.io/v1alpha1
+        kind: ApplicationSet
+        metadata: { name: shops }
+        spec:
+          generators: [{ list: { elements: [{ name: %s }] } }]
+          template: { metadata: { name: "{{name}}" }, spec: %s }
+        """
+            .formatted(APP, Json.write(applications.get(APP).get("spec"))));
+    applications.edit(
+        APP,
+        application -> {
+          application.addOwnerReference(sets.get("shops")).setController(true);
+          return application;
+        });
+  }
+
+  /** From now on, a Kustomization deploys this folder. A later call changes its folder. */
+  void followWithFlux(String path) {
+    CustomResources.install(
+        shop, "gitrepository-crd.yaml", "source.toolkit.fluxcd.io/v1", "GitRepository");
+    CustomResources kustomizations =
+        CustomResources.install(shop, "kustomization-crd.yaml", KUSTOMIZE_API, "Kustomization");
+    if (flux) {
+      // Times have whole seconds, and this change has to be later than all before it.
+      long before = Instant.now().getEpochSecond();
+      shop.await(() -> Instant.now().getEpochSecond() > before);
+      kustomizations.edit(
+          APP,
+          kustomization -> {
+            kustomization.<Map<String, Object>>get("spec").put("path", path);
+            return kustomization;
+          });
+      return;
+    }
+    flux = true;
+    shop.create(
+        """
+        apiVersion: source.toolkit.fluxcd.io/v1
+        kind: GitRepository
+        metadata: { name: deploy }
+        spec: { url: "%s/acme/deploy.git", ref: { branch: main } }
+        """
+            .formatted(server.site()));
+    shop.create(
+        """
+        apiVersion: %s
+        kind: Kustomization
+        metadata: { name: %s }
+        spec: { path: %s, sourceRef: { kind: GitRepository, name: deploy } }
+        """
+            .formatted(KUSTOMIZE_API, APP, path));
   }
 
   HostedProject project() {
@@ -117,10 +206,21 @@ final class DeployedFromGit implements AutoCloseable {
             Map.of(
                 "argocd.argoproj.io/tracking-id",
                 "%s_%s:apps/Deployment:%1$s/api".formatted(shop.namespace(), APP)));
+    if (flux) {
+      deployment.getMetadata().setAnnotations(Map.of());
+      deployment
+          .getMetadata()
+          .setLabels(
+              Map.of(
+                  "kustomize.toolkit.fluxcd.io/name",
+                  APP,
+                  "kustomize.toolkit.fluxcd.io/namespace",
+                  shop.namespace()));
+    }
     shop.client()
         .resource(deployment)
         .inNamespace(shop.namespace())
-        .fieldManager("argocd-controller")
+        .fieldManager(flux ? "kustomize-controller" : "argocd-controller")
         .forceConflicts()
         .serverSideApply();
     shop.await(
@@ -156,17 +256,28 @@ final class DeployedFromGit implements AutoCloseable {
     noteSync(later, later);
   }
 
+  private Object revisionOf(Object source) {
+    Map<String, Object> settings = Json.tree(source);
+    return settings.containsKey("chart") ? settings.getOrDefault("targetRevision", "") : head;
+  }
+
   private void noteSync(Instant began, Instant ended) {
-    history.add(
-        Map.of(
-            "id",
-            history.size(),
-            "revision",
-            head,
-            "deployStartedAt",
-            began.toString(),
-            "deployedAt",
-            ended.toString()));
+    Map<String, Object> entry =
+        new TreeMap<>(
+            Map.of(
+                "id",
+                history.size(),
+                "deployStartedAt",
+                began.toString(),
+                "deployedAt",
+                ended.toString()));
+    Map<String, Object> spec = applications.get(APP).get("spec");
+    entry.putAll(
+        spec.get("sources") instanceof List<?> sources
+            ? Map.of(
+                "sources", sources, "revisions", sources.stream().map(this::revisionOf).toList())
+            : Map.of("source", spec.get("source"), "revision", head));
+    history.add(entry);
     applications.edit(
         APP,
         application -> {
@@ -310,6 +421,12 @@ final class DeployedFromGit implements AutoCloseable {
         .genericKubernetesResources("argoproj.io/v1alpha1", "Application")
         .inNamespace(shop.namespace())
         .delete();
+    if (flux) {
+      shop.client()
+          .genericKubernetesResources(KUSTOMIZE_API, "Kustomization")
+          .inNamespace(shop.namespace())
+          .delete();
+    }
     server.close();
   }
 }

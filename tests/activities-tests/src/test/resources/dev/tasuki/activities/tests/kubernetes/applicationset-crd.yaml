@@ -18,6 +18,8 @@ spec:
             spec:
               type: object
               properties:
+                generators: { type: array, items: &open { type: object, x-kubernetes-preserve-unknown-fields: true } }
+                template: *open
                 ignoreApplicationDifferences:
                   type: array
                   items:
