@@ -30,7 +30,7 @@ running.title: 実行中の同期が修正を妨げないか確認
 unblock.title: 実行中の同期が修正を妨げる
 fix.title: 修正をマージ
 fix.gate: >-
-  プルリクエスト ${steps.request.url} を ${vars.edit.base} にマージし、${vars.deployer.kind} ${vars.deployer.name} にデプロイさせますか？${vars.reasons.ja}${vars.valueChange == "" ? "" : "値の変更: " + vars.valueChange + "。"}${vars.whole ? "指定に従い、この実行では代わりにコミット全体をリバートします。" : ""}
+  プルリクエスト ${steps.request.url} を ${vars.edit.base} にマージし、${vars.deployer.kind} ${vars.deployer.name} にデプロイさせますか？${vars.valueChange == "" ? "" : "値の変更: " + vars.valueChange + "。"}${vars.whole ? "指定に従い、この実行では代わりにコミット全体をリバートします。" : ""}${vars.reasons.ja}
 soon.title: プルリクエストをマージできるか確認
 soon.status: ${result.summary.ja}
 tell.title: プルリクエストが待っているものをオーナーに通知

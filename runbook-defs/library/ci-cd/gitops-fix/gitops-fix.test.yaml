@@ -46,6 +46,27 @@ cases:
       ran: [commit, request, merge, refresh]
       inputs: { trace: { cause: release }, commit: { subject: Restore the image }, refresh: { kind: Application, name: shop } }
 
+  - name: the pull request says that the release had worked, and quotes its log
+    answers:
+      why:
+        causes:
+          - { kind: release, related: true, object: Deployment/api, managedBy: { tool: argocd, name: shop },
+              summary: { en: Deployment/api crashes since its release. },
+              basis: { en: The release had worked for 40 minutes. },
+              evidence: [{ en: Commit 286a068 changed the image. },
+                         { en: 'Its log ends with "fatal: the mail vendor has closed our contract, stopping".' }],
+              fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 40 } }
+    expect:
+      outcome: done
+      inputs:
+        request:
+          body: |-
+            Deployment/api in shop on prod-a, run gitops-fix:prod-a:test.
+            Deployment/api crashes since its release.
+            The release had worked for 40 minutes.
+            Its log ends with "fatal: the mail vendor has closed our contract, stopping".
+            Commit 286a068 changed the image.
+
   - name: a required review is waited for, and the owner is told
     params: { steady: 1m }
     answers:

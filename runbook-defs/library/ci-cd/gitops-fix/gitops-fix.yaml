@@ -131,7 +131,14 @@ act:
       fields:
         value: { type: string, min: 1, max: 200, default: "${vars.edit.to}", description: The value to set }
       within: 1h
-  - set: { newValue: steps.form.value.orValue(vars.edit.to) }
+  - set:
+      newValue: steps.form.value.orValue(vars.edit.to)
+      evidence: >-                        # without the commit, which the trace names
+        translated(vars.cause.evidence.filter(e, e.en != steps.trace.origin.en).map(e, e.en))
+  - set:
+      grounds: >-                         # why the cause is believed, for approvers and reviewers
+        translated([vars.cause.summary.en, vars.cause.basis.en].filter(s, s != "")
+        + vars.evidence.en.map(s, size(s) > 300 ? s.substring(0, 299) + "…" : s))
   - lock: git/${vars.objectNamespace}/${vars.object}
     steps:
       # Propose. These two steps need no approval, and leave the deployed branch as it is.
@@ -151,12 +158,15 @@ act:
           base: ${vars.edit.base}
           branch: ${vars.branch}
           title: ${steps.commit.subject}
-          body: "${vars.object} in ${vars.objectNamespace} on ${target.name}, run ${run.id}.\n${steps.trace.origin.en}"
+          body: |-
+            ${vars.object} in ${vars.objectNamespace} on ${target.name}, run ${run.id}.
+            ${vars.grounds.en.join("\n")}
+            ${steps.trace.origin.en}
 
       # Merge, after approval.
       - set:
           reasons: >-
-            translated([vars.cause.summary.en, steps.trace.origin.en, steps.trace.note.en].filter(s, s != "").join(" "))
+            translated((vars.grounds.en + [steps.trace.origin.en, steps.trace.note.en]).filter(s, s != "").join(" "))
           valueChange: >-                 # the difference that approvers see hides the value of a variable
             vars.edit.revert == "" ? vars.edit.from + " → " + vars.newValue : ""
       - id: running
@@ -170,7 +180,8 @@ act:
         title: Merge the fix
         gate: >-
           Merge the pull request ${steps.request.url} into ${vars.edit.base}, for ${vars.deployer.kind}
-          ${vars.deployer.name} to deploy? ${vars.reasons.en}${vars.valueChange == "" ? "" : " It changes the value: " + vars.valueChange + "."}${vars.whole ? " As asked, this run reverts the whole commit instead." : ""}
+          ${vars.deployer.name} to deploy?${vars.valueChange == "" ? "" : " It changes the value: " + vars.valueChange + "."}${vars.whole ? " As asked, this run reverts the whole commit instead." : ""}
+          ${vars.reasons.en}
         guards:
           - memory-fits: { limitMi: "${vars.memoryLimitMi}", moreMi: 0 }
         steps:

@@ -324,3 +324,14 @@ cases:
     answers: { why: { clear: true } }
     responders: [{ at: back, by: hanako, approve: true }]
     expect: { outcome: done, ran: [back/deployment] }
+
+  - name: an alert does not roll back a release if the diagnosis names another cause
+    requester: "alert:main"
+    answers:
+      why: { causes: [{ kind: node-down, related: true, confirmed: true, object: Node/n1, fix: { action: manual } }] }
+    expect: { outcome: handed-over, ran: [], proposes: { runbook: node-replace, params: { node: n1 } } }
+
+  - name: an alert rolls back the release that the diagnosis names
+    requester: "alert:main"
+    responders: [{ at: back, by: hanako, approve: true }]
+    expect: { outcome: done, ran: [back/deployment] }

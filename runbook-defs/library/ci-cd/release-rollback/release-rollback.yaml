@@ -119,8 +119,10 @@ decide:
     when: run.mode == "diagnose" && steps.why.mayBeLock && !vars.named
     run: db-sessions-check
     with: { namespace: "${vars.space}", workload: "${vars.name}" }
-  - id: notBlamed
-    when: run.mode == "diagnose" && !vars.blamed && !vars.named
+  - id: notBlamed                         # a standing approval must not take another cause as the reason for a rollback
+    when: >-
+      !vars.blamed && !vars.named && (run.mode == "diagnose"
+      || run.requester.matches("^(alert|schedule):") && !run.offered && steps.why.causes.exists(c, c.related))
     finish: { outcome: handed-over, finding: true, offer: "${steps.why.offer}",
               message: 'No evidence ties a failure to the present release of ${vars.name}. If you know better, execute this runbook.' }
   - id: inGit

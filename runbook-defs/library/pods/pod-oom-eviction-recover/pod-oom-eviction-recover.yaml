@@ -62,7 +62,7 @@ preflight:                                # a false assert undoes and ends the r
   - id: gone
     when: run.mode != "diagnose" && steps.why.clear
     finish: { outcome: no-action, finding: true, message: "The fault is already gone, so nothing was changed." }
-  - id: well                              # never while pods are missing
+  - id: well                              # missing pods are then within their start-up time
     when: size(steps.why.causes) == 0
     finish: { outcome: no-action, finding: true }
   - set: { cause: "steps.why.causes[0]" }

@@ -20,6 +20,7 @@
   @if(!failure.harm().isEmpty() && !failure.harm().equals(headline))<p class="harm">${words.withLocalTimes(failure.harm())}</p>@endif
   @if(!failure.cause().isEmpty())
     @if(!failure.cause().equals(headline))<p class="clamped">${words.withLocalTimes(failure.cause())}</p>@endif
+    @if(failure.basis().isPresent())<p class="muted">${words.text("view.finding.basis")}: ${words.withLocalTimes(failure.basis().get())}</p>@endif
   @elseif(run.state().equals("waiting") || run.state().equals("held"))
     <p class="muted">${words.text("web.failure.open.stands", words.state(run.shownState()))}</p>
   @elseif(run.ended().isEmpty())

@@ -11,6 +11,7 @@
     <h2 class="kind">${words.text(run.changeCount() == 0 ? "web.run.finding" : "web.finding.before")}@if(!card.alert().isEmpty()) · ${words.text("web.finding.of", card.alert())}@endif</h2>
     @if(!card.harm().isEmpty())<p class="${RunFailure.isPast(run) ? "muted" : "harm"} ${asks ? "clamped" : ""}">${words.withLocalTimes(card.harm())}</p>@endif
     <p class="cause written ${asks ? "clamped" : ""}">${words.withLocalTimes(card.cause())}</p>
+    @if(!card.basis().isEmpty())<p class="muted">${words.text("view.finding.basis")}: ${words.withLocalTimes(card.basis())}</p>@endif
   </div>
   @if(!card.recovery().isEmpty() && !page.hasResult())
     <p class="banner ${run.results().finding().get().recovery().get().gone() ? "good" : "waiting"}">${words.withLocalTimes(card.recovery())}</p>

@@ -47,3 +47,60 @@
 - { name: metered-good-release, harmed: false, causes: [], says: No cause was found }
 - { name: metered-ordinary-rise, harmed: false, causes: [], says: No cause was found }
 - { name: metered-unchanged, harmed: false, causes: [], says: No cause was found }
+# The rest ran on real kubelets too. These were reported with wrong answers: Varnish, etcd and a web application.
+- { name: etcd-mid-rollout, harmed: false, causes: [], says: within their start-up time }
+- { name: etcd-quota, harmed: true, causes: [errors StatefulSet/etcd manual], says: NOSPACE }
+- { name: varnish-service-recreated, harmed: true, causes: [config-stale Service/pages restart], says: was created again }
+- { name: web-release-throws, harmed: false, causes: [release Deployment/web roll-back], says: roll back }
+- { name: web-bad-release-deployed-again, harmed: true, causes: [release Deployment/web roll-back], says: roll back }
+# Written with sight of the rules: httpd with memcached, Redis with Sentinel, and etcd.
+- { name: catalog-release-throws, harmed: true, causes: [release Deployment/catalog roll-back], says: roll back }
+- { name: memcached-service-recreated, harmed: true, causes: [config-stale Service/memcached restart], says: was created again }
+- { name: etcd-full-after-noisy-start, harmed: true, causes: [errors StatefulSet/etcd manual], says: no space }
+- { name: httpd-edit-shows-after-restart, harmed: true, causes: [wrong-address ConfigMap/httpd manual], says: does not exist }
+- { name: redis-client-setting-differs, harmed: true, causes: [configuration Deployment/cart-reminder manual], says: differs from workloads that work }
+- { name: redis-secret-rotated-half, harmed: true, causes: [config-stale Secret/redis-auth manual], says: stale values }
+- { name: redis-no-replicas, harmed: true, causes: [config-changed StatefulSet/redis set-field], says: scaled down from 3 to 1 }
+- { name: etcd-peer-selector, harmed: true, causes: [service-selector Service/etcd-headless manual], says: matches no pod }
+- { name: etcd-auth-enabled, harmed: true, causes: [errors StatefulSet/etcd manual], says: user name is empty }
+- { name: memcached-limit, harmed: true, causes: [memory-limit Deployment/memcached roll-back], says: memory limit 24Mi }
+- { name: httpd-just-installed, harmed: false, causes: [], says: No cause was found }
+- { name: etcd-client-crashed-at-start, harmed: false, causes: [], says: No cause was found }
+- { name: etcd-rollout-first-member, harmed: false, causes: [], says: No cause was found }
+- { name: etcd-rollout-last-member, harmed: false, causes: [], says: No cause was found }
+- { name: etcd-leader-deleted, harmed: false, causes: [], says: No cause was found }
+- { name: etcd-recovered, harmed: false, causes: [], says: No rule names a cause }
+- { name: redis-failover, harmed: false, causes: [], says: No cause was found }
+- { name: redis-scaling-up, harmed: false, causes: [], says: No cause was found }
+- { name: sentinel-mid-rollout, harmed: false, causes: [], says: No cause was found }
+- { name: redis-scaling-down, harmed: false, causes: [], says: No cause was found }
+- { name: redis-replica-restarted, harmed: false, causes: [], says: No cause was found }
+- { name: catalog-rollout-start, harmed: false, causes: [], says: No cause was found }
+- { name: httpd-rollout-end, harmed: false, causes: [], says: No cause was found }
+- { name: httpd-node-drained, harmed: false, causes: [], says: No cause was found }
+- { name: catalog-rolled-back, harmed: false, causes: [], says: No cause was found }
+# Written without sight of the rules, which have since seen them: NATS, Consul and beanstalkd.
+- { name: nats-stream-full, harmed: true, causes: [errors StatefulSet/nats manual], says: maximum bytes exceeded }
+- { name: nats-password-rotated, harmed: true, causes: [config-stale Secret/nats-auth restart], says: stale values }
+- { name: nats-headless-selector, harmed: true, causes: [service-selector Service/nats-headless manual], says: matches no pod }
+- { name: nats-max-payload, harmed: true, causes: [config-changed ConfigMap/nats-config manual], says: nats-config }
+- { name: consul-token-expired, harmed: true, causes: [errors StatefulSet/consul-server manual], says: ACL not found }
+- { name: consul-scaled-below-quorum, harmed: true, causes: [config-changed StatefulSet/consul-server set-field], says: scaled down from 3 to 1 }
+- { name: consul-client-leaks-connections, harmed: true, causes: [errors Deployment/settings-api manual], says: 4.8.0 }
+- { name: consul-service-target-port, harmed: true, causes: [service-target-port Service/consul set-field], says: targetPort 8501 }
+- { name: beanstalkd-binlog-volume-full, harmed: true, causes: [volume PersistentVolumeClaim/data-beanstalkd-0 grow-volume], says: is full }
+- { name: beanstalkd-tube-renamed, harmed: true, causes: [config-changed ConfigMap/invoice-config manual], says: invoice-config }
+- { name: beanstalkd-worker-release-leaks, harmed: true, causes: [memory-limit Deployment/pdf-worker roll-back], says: 3.2.0 }
+- { name: beanstalkd-left-in-drain-mode, harmed: true, causes: [errors StatefulSet/beanstalkd manual], says: DRAINING }
+- { name: nats-rolling-middle, harmed: false, causes: [], says: No cause was found }
+- { name: nats-electing, harmed: false, causes: [], says: No cause was found }
+- { name: nats-just-recovered, harmed: false, causes: [], says: No cause was found }
+- { name: nats-clients-scaling-down, harmed: false, causes: [], says: No cause was found }
+- { name: consul-electing, harmed: false, causes: [], says: No cause was found }
+- { name: consul-just-drained, harmed: false, causes: [], says: No cause was found }
+- { name: consul-rolling-last, harmed: false, causes: [], says: No rule names a cause }
+- { name: consul-scaling-up, harmed: false, causes: [], says: No cause was found }
+- { name: beanstalkd-apps-rolling-early, harmed: false, causes: [], says: No cause was found }
+- { name: beanstalkd-just-restarted, harmed: false, causes: [], says: No cause was found }
+- { name: beanstalkd-just-drained, harmed: false, causes: [], says: No cause was found }
+- { name: beanstalkd-just-installed, harmed: false, causes: [], says: No cause was found }

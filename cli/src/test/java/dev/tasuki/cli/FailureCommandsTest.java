@@ -61,6 +61,7 @@ class FailureCommandsTest {
             "shop/Deployment/api",
             "",
             "It\ncrashes.",
+            Optional.of("It began with\nthe failures."),
             fixes,
             Optional.empty(),
             Optional.empty(),
@@ -76,6 +77,7 @@ class FailureCommandsTest {
             """
           Alerts     ApiDown
           Finding    It crashes.
+          Basis      It began with the failures.
           Details    ./tasuki show node-replace:prod-a:7f3ak29q5d
           Fix        Roll back api
           Start it   ./tasuki fix 7f3ak29q5d

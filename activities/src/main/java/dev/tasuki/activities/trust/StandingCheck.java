@@ -117,6 +117,9 @@ public final class StandingCheck {
     if (claim.attended() || starts.ancestors(caller(claim)).stream().anyMatch(this::isAttended)) {
       throw outside(request.id(), Text.of("standing.outside.attended"));
     }
+    if (claim.doubt().isPresent()) {
+      throw outside(request.id(), claim.doubt().get());
+    }
     List<String> objects =
         claim.changes().stream()
             .flatMap(it -> it.objects(claim.run().workflowId()).stream())

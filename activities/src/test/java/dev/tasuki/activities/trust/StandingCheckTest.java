@@ -118,7 +118,8 @@ final class StandingCheckTest {
             new GateRequest("node-replace", "act", Risk.DISRUPTIVE, Forgery.TARGET, List.of()),
             run.question().digest(),
             List.of(),
-            attended));
+            attended,
+            Optional.empty()));
   }
 
   private ActionCall call(StandingProof proof) {

@@ -45,6 +45,7 @@ public final class FailuresCommand extends ServerCommand {
     add(lines, "cli.failures.harm", failure.harm());
     boolean looking = failure.cause().isEmpty() && failure.run().ended().isEmpty();
     add(lines, "cli.failures.cause", looking ? text("cli.failures.looking") : failure.cause());
+    add(lines, "cli.failures.basis", failure.basis().orElse(""));
     add(lines, "cli.failures.show", show(failure.run()));
     failure
         .fixRun()

@@ -40,11 +40,10 @@ final class CauseContext {
     return origins.getOrDefault(suspect, FaultOrigin.UNKNOWN);
   }
 
+  /** A reverted fix and the commit come before what the rule has found. */
   List<Text> evidence(Suspect suspect) {
-    Text commit = origin(suspect).commit();
-    return Stream.concat(
-            commit.isEmpty() ? Stream.empty() : Stream.of(commit), suspect.evidence().stream())
-        .toList();
+    Stream<Text> added = Stream.of(revert(suspect).orElse(Text.EMPTY), origin(suspect).commit());
+    return Stream.concat(added.filter(one -> !one.isEmpty()), suspect.evidence().stream()).toList();
   }
 
   /**

@@ -8,8 +8,11 @@ import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.ClusterRule;
+import dev.tasuki.diagnosis.rule.Failure;
+import dev.tasuki.diagnosis.rule.PeerSettings;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.Verdict;
 import dev.tasuki.diagnosis.rule.container.ProbeFlaw;
 import dev.tasuki.diagnosis.rule.errors.AsksForTheWrongThing;
 import dev.tasuki.diagnosis.rule.errors.CredentialsRejected;
@@ -63,18 +66,24 @@ final class CauseSearch {
         .filter(call -> call.caller().isEmpty())
         .forEach(call -> flawsOf(call, 0));
     for (ClusterRule rule : Rules.OTHERS) {
-      rule.check(situation).forEach(suspect -> add(suspect, depthOf(suspect)));
+      rule.check(situation).filter(this::stands).forEach(suspect -> add(suspect, depthOf(suspect)));
     }
     new MeasuredCauses(measured, found, ofWorkloads).add();
     LoggedCauses logged = new LoggedCauses(situation, found, ofWorkloads);
     logged.addWrongRoute();
     if (found.values().stream().noneMatch(CauseSearch::saysWhereToLook)) {
       new NewErrors(situation).find().ifPresent(this::addAsCauseOfTheFailures);
+    } else if (found.values().stream().allMatch(FoundCause::isVague)) {
+      new NewErrors(situation).findAround().ifPresent(this::addAsCauseOfTheFailures);
     }
     logged.addIfNothingWasFound();
     if (found.values().stream().noneMatch(FoundCause::mayExplainAnOutage)) {
       new NewErrors(situation).stoppedWork().ifPresent(this::addAsCauseOfTheFailures);
     }
+  }
+
+  private boolean stands(Suspect suspect) {
+    return Verdict.stands(situation, suspect);
   }
 
   private static boolean saysWhereToLook(FoundCause cause) {
@@ -126,15 +135,13 @@ final class CauseSearch {
       }
     }
     if (causes.isEmpty()) {
-      Optional<Suspect> refused = refusal(workload);
-      refused.ifPresent(suspect -> causes.add(add(suspect, situation.depth(workload))));
-      if (refused.isPresent()) {
-        unexplained.clear();
-      }
+      refusal(workload).ifPresent(suspect -> causes.add(add(suspect, situation.depth(workload))));
+      unexplained.removeIf(_ -> !causes.isEmpty());
     }
     Optional<Suspect> ofPods =
         Rules.OF_WORKLOADS.stream()
             .flatMap(rule -> rule.check(situation, workload).stream())
+            .filter(this::stands)
             .findFirst();
     if (ofPods.isPresent()) {
       causes.addAll(explainPods(workload, ofPods.get(), List.copyOf(causes), unexplained));
@@ -144,6 +151,7 @@ final class CauseSearch {
     if (!situation.traffic().failing(workload).isEmpty()) {
       tieToFailingRequests(workload, causes);
     }
+    causes.retainAll(found.values());
     ofWorkloads.put(workload, causes.stream().distinct().toList());
     finished.add(workload);
     return causes;
@@ -153,7 +161,8 @@ final class CauseSearch {
   private Optional<Suspect> refusal(Workload client) {
     return Optional.ofNullable(wrongRequests.get(client))
         .map(AsksForTheWrongThing::suspect)
-        .or(() -> CredentialsRejected.byAServer(situation, client));
+        .or(() -> CredentialsRejected.byAServer(situation, client))
+        .filter(this::stands);
   }
 
   private boolean answersAWrongRequest(ErrorLine error) {
@@ -176,8 +185,7 @@ final class CauseSearch {
   }
 
   private List<FoundCause> behind(Workload workload) {
-    return situation.calls(workload).stream()
-        .flatMap(call -> backends(workload, call).stream())
+    return situation.callees(workload).stream()
         .flatMap(backend -> explain(backend).stream())
         .toList();
   }
@@ -232,7 +240,7 @@ final class CauseSearch {
     if (call.errors().stream().anyMatch(this::answersAWrongRequest)) {
       return deeper;
     }
-    Optional<Suspect> known = TableErrors.ofCall(situation, caller, call);
+    Optional<Suspect> known = TableErrors.ofCall(situation, caller, call).filter(this::stands);
     boolean beforeTheBackend =
         known
             .filter(
@@ -259,6 +267,7 @@ final class CauseSearch {
                             situation.otherErrors(backend),
                             List.of(call)))
                         .stream())
+            .filter(this::stands)
             .map(suspect -> add(suspect, depth + 1))
             .toList();
     known.filter(_ -> changes.isEmpty()).ifPresent(suspect -> add(suspect, depth));
@@ -275,7 +284,10 @@ final class CauseSearch {
       if (suspect.workload().isEmpty()) {
         call.caller().ifPresent(suspect::in);
       }
-      flaws.add(add(suspect, depth));
+      if (stands(
+          suspect.breaks(call, !call.address().isLocal() && !situation.isAmongMembers(call)))) {
+        flaws.add(add(suspect, depth));
+      }
     }
     return flaws;
   }
@@ -292,6 +304,7 @@ final class CauseSearch {
       return List.of();
     }
     return ErrorsRemain.check(new ErrorEvidence(situation, workload, unexplained, own, List.of()))
+        .filter(this::stands)
         .map(suspect -> add(suspect, situation.depth(workload)))
         .stream()
         .toList();
@@ -304,6 +317,9 @@ final class CauseSearch {
     if (mayBeASymptom(workload, own)) {
       reasons = ofCalls.isEmpty() ? explainLastWords(workload, own, unexplained) : ofCalls;
     }
+    if (own.kind() == CauseKind.CRASH || own.isASymptom()) {
+      reasons = lookBehind(workload, own, reasons);
+    }
     reasons.forEach(reason -> reason.symptoms.add(own.summary()));
     if (reasons.isEmpty()) {
       reasons = List.of(add(own, situation.depth(workload)));
@@ -315,6 +331,37 @@ final class CauseSearch {
       }
     }
     return reasons;
+  }
+
+  /** Compares a pod's failure with the changes at its beginning, and with healthy workloads. */
+  private List<FoundCause> lookBehind(Workload workload, Suspect own, List<FoundCause> known) {
+    Optional<Failure> failure = Failure.of(situation, workload);
+    // A server that others use without a failure is not at fault because this client says so.
+    List<FoundCause> hearsay =
+        known.stream()
+            .filter(one -> one.suspect.kind() == CauseKind.SERVER)
+            .filter(one -> one.suspect.workload().map(situation::errors).orElseThrow().isEmpty())
+            .toList();
+    if (failure.isEmpty()
+        || known.stream().anyMatch(one -> !one.isVague() && !hearsay.contains(one))) {
+      return known;
+    }
+    Optional<PeerSettings> peers = PeerSettings.of(situation, workload);
+    Optional<Suspect> better =
+        peers
+            .flatMap(one -> one.suspect(failure.get()))
+            .or(
+                () ->
+                    known.isEmpty() && own.isASymptom()
+                        ? new NewErrors(situation).behind(failure.get(), own.summary())
+                        : Optional.empty());
+    if (better.isEmpty()) {
+      peers.ifPresent(
+          one -> (known.isEmpty() ? own : known.getFirst().suspect).because(one.text()));
+      return known;
+    }
+    found.values().removeAll(hearsay);
+    return List.of(add(better.get().at(own.pod(), own.container()), situation.depth(workload)));
   }
 
   private boolean mayBeASymptom(Workload workload, Suspect own) {
@@ -340,6 +387,7 @@ final class CauseSearch {
         own.kind() == CauseKind.CRASH
             && unexplained.stream()
                 .flatMap(call -> call.errors().stream())
+                .filter(error -> situation.failing(workload).contains(error.pod()))
                 .anyMatch(error -> error.kind() != ErrorKind.OTHER);
     boolean reportsItself =
         own.reason().equals(ProbeFlaw.NONE.word())
@@ -350,7 +398,9 @@ final class CauseSearch {
     List<ErrorLine> errors = reportsItself ? situation.otherErrors(workload) : List.of();
     return ErrorsRemain.check(
             new ErrorEvidence(situation, workload, unexplained, errors, List.of()))
-        .map(suspect -> add(suspect.at(own.pod(), own.container()), situation.depth(workload)))
+        .map(suspect -> suspect.at(own.pod(), own.container()))
+        .filter(this::stands)
+        .map(suspect -> add(suspect, situation.depth(workload)))
         .stream()
         .toList();
   }

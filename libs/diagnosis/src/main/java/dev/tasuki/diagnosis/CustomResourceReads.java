@@ -6,6 +6,7 @@ import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.snapshot.ApiEvent;
 import dev.tasuki.diagnosis.snapshot.CustomResource;
 import dev.tasuki.diagnosis.snapshot.Read;
+import dev.tasuki.diagnosis.snapshot.Workload;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -35,9 +36,7 @@ final class CustomResourceReads {
     boolean whole = situation.isOfWholeNamespace();
     // Any kind may have taken over a workload that has no replicas.
     boolean all =
-        whole
-            || situation.subject().workloads().stream()
-                .anyMatch(one -> one.resource().at("/spec/replicas").asLong(1) == 0);
+        whole || situation.subject().workloads().stream().anyMatch(Workload::isScaledToZero);
     Predicate<String> likely =
         kind ->
             mentioned.contains(kind)

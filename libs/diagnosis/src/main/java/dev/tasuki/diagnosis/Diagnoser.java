@@ -5,7 +5,6 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Lead;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
 import dev.tasuki.catalogue.kubernetes.fixes.FixLookup;
@@ -17,6 +16,7 @@ import dev.tasuki.diagnosis.metrics.Signal;
 import dev.tasuki.diagnosis.path.PodSetting;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.Verdict;
 import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
@@ -25,6 +25,7 @@ import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -52,8 +53,8 @@ public final class Diagnoser {
     context = new CauseContext(situation);
     SnapshotMetrics measured = new SnapshotMetrics(situation);
     CauseSearch search = new CauseSearch(situation, measured);
-    Ranking ranked = Ranking.of(search.all());
     harm = Harm.of(situation, measured);
+    Ranking ranked = Ranking.of(search.all(), one -> one.verdict(situation, harm).isConfirmed());
     causes = ranked.shown();
     leads = Leads.of(measured, search, causes);
     more = ranked.more().stream().map(one -> one.suspect.object()).toList();
@@ -140,12 +141,7 @@ public final class Diagnoser {
         more.stream().limit(20).toList(),
         harm.seen(),
         harm.text().rendered(),
-        leads.stream()
-            .map(
-                one ->
-                    new Lead(
-                        one.namespace(), ShortText.of(one.object(), 400), one.text().rendered()))
-            .toList(),
+        leads.stream().map(Leads.Seen::typed).toList(),
         Stream.concat(
                 harm.series().stream(),
                 causes.stream().flatMap(one -> one.suspect.series().stream()))
@@ -175,6 +171,7 @@ public final class Diagnoser {
                 || cluster.find(asked.namespace(), asked.of()).isPresent();
     return exists
         && !harm.seen()
+        && situation.path().stream().noneMatch(Workload::lacksPods)
         && causes.stream().noneMatch(FoundCause::isRelated)
         && snapshot.unread().stream().allMatch(one -> one.what().contains("/Secret"))
         && snapshot.unchecked().stream()
@@ -184,11 +181,7 @@ public final class Diagnoser {
 
   private List<Change> changes(List<ApiObject> services) {
     Stream<ApiObject> used =
-        situation.path().stream()
-            .flatMap(
-                one ->
-                    PodSetting.sources(one).stream()
-                        .flatMap(id -> cluster.find(one.namespace(), id).stream()));
+        situation.path().stream().flatMap(one -> PodSetting.sources(cluster, one));
     Stream<ApiObject> around =
         Stream.of(
                 "NetworkPolicy",
@@ -206,12 +199,8 @@ public final class Diagnoser {
                 one -> situation.path().stream().map(Workload::resource).noneMatch(one::equals));
     List<ApiObject> others =
         Stream.of(services.stream(), used, around, blamed).flatMap(some -> some).toList();
-    return Timeline.of(
-            cluster,
-            situation.path(),
-            others,
-            situation.now().minus(cluster.snapshot().asked().recent()))
-        .stream()
+    Instant since = situation.now().minus(cluster.snapshot().asked().recent());
+    return Timeline.of(cluster, situation.path(), others, since).stream()
         .limit(20)
         .map(Change::withoutOwnedFields)
         .toList();
@@ -219,6 +208,7 @@ public final class Diagnoser {
 
   private Cause cause(FoundCause ranked, FixLookup offers) {
     Suspect suspect = ranked.suspect;
+    Verdict verdict = ranked.verdict(situation, harm);
     Cause cause =
         new Cause(
             suspect.kind(),
@@ -229,9 +219,7 @@ public final class Diagnoser {
             suspect.container(),
             ranked.depth >= 0,
             suspect.summary().rendered(),
-            worded(
-                Stream.concat(context.revert(suspect).stream(), context.evidence(suspect).stream())
-                    .toList()),
+            worded(context.evidence(suspect)),
             worded(suspect.rivals()),
             worded(ranked.symptoms),
             suspect.proposal().typed(context.fix(suspect)),
@@ -239,7 +227,9 @@ public final class Diagnoser {
             ShortText.of(suspect.reason(), 128),
             ShortText.of(suspect.error(), 400),
             suspect.limits(),
-            Offer.none());
+            Offer.none(),
+            verdict.isConfirmed(),
+            verdict.basis().rendered());
     return cause.with(offers.of(cause, context.origin(suspect).trace()));
   }
 

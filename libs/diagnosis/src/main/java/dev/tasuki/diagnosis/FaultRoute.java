@@ -6,9 +6,10 @@ import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /** The way of requests from their entry to a fault. */
 final class FaultRoute {
@@ -25,16 +26,13 @@ final class FaultRoute {
       next = callerOf(situation, next.get(), workloads);
     }
     String asked = situation.cluster().snapshot().asked().of();
-    return Stream.of(
-            Stream.of(asked)
-                .filter(
-                    entry ->
-                        entry.matches("(Ingress|Service)/.*") && !entry.equals(suspect.object())),
-            workloads.stream().map(one -> one.resource().id()),
-            Stream.of(suspect.object()))
-        .flatMap(part -> part)
-        .distinct()
-        .toList();
+    Set<String> route = new LinkedHashSet<>();
+    if (asked.matches("(Ingress|Service)/.*") && !asked.equals(suspect.object())) {
+      route.add(asked);
+    }
+    workloads.forEach(one -> route.add(one.resource().id()));
+    route.add(suspect.object());
+    return List.copyOf(route);
   }
 
   /** One whose calls fail comes before the others. */

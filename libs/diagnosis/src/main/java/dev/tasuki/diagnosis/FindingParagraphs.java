@@ -36,11 +36,8 @@ record FindingParagraphs(
     List<Text> parts = new ArrayList<>();
     String of = situation.cluster().snapshot().asked().of();
     if (!situation.subject().exists()) {
-      parts.add(
-          Text.of(
-              "diagnosis.gone",
-              of.isEmpty() ? "Namespace/" + situation.namespace() : of,
-              situation.namespace()));
+      String gone = of.isEmpty() ? "Namespace/" + situation.namespace() : of;
+      parts.add(Text.of("diagnosis.gone", gone, situation.namespace()));
     }
     if (harm.ofRequests()) {
       parts.add(harm.text());
@@ -61,6 +58,7 @@ record FindingParagraphs(
               : Text.of("diagnosis.no-rule", situation.namespace()));
       leads.stream().limit(2).forEach(lead -> parts.add(Text.of("diagnosis.lead", lead.text())));
       situation.subject().workload().map(Phrases::available).ifPresent(parts::add);
+      parts.add(Harm.starting(situation));
       parts.add(checked());
     }
     parts.add(unread());
@@ -88,16 +86,14 @@ record FindingParagraphs(
         .limit((first ? 4 : 2) - (commit.isEmpty() ? 0 : 1))
         .forEach(parts::add);
     parts.add(commit);
-    cause.symptoms.stream()
-        .filter(
-            symptom ->
-                first
-                    && !suspect.evidence().contains(symptom)
-                    && !harm.text().english().contains(symptom.english()))
-        .limit(commit.isEmpty() ? 2 : 1)
-        .forEach(parts::add);
-    if (first && suspect.kind() == CauseKind.CRASH) {
-      parts.add(rivals(suspect));
+    if (first) {
+      parts.add(cause.verdict(situation, harm).basis());
+      cause.symptoms.stream()
+          .filter(symptom -> !suspect.evidence().contains(symptom))
+          .filter(symptom -> !harm.text().english().contains(symptom.english()))
+          .limit(commit.isEmpty() ? 2 : 1)
+          .forEach(parts::add);
+      parts.add(suspect.kind() == CauseKind.CRASH ? rivals(suspect) : Text.EMPTY);
     }
     // Another workload's pods are not for this alert to replace.
     if (cause.depth >= 0 || suspect.workload().isEmpty()) {
@@ -110,10 +106,8 @@ record FindingParagraphs(
     List<Text> parts = new ArrayList<>();
     causes.stream().limit(1).forEach(cause -> parts.add(rivals(cause.suspect)));
     if (!changes.isEmpty()) {
-      parts.add(
-          Text.of(
-              "diagnosis.changes",
-              Text.join("; ", ShortList.ofTexts(changes.stream().map(this::change).toList(), 5))));
+      List<Text> listed = ShortList.ofTexts(changes.stream().map(this::change).toList(), 5);
+      parts.add(Text.of("diagnosis.changes", Text.join("; ", listed)));
     }
     changes.stream().flatMap(change -> inHelm(change).stream()).limit(1).forEach(parts::add);
     parts.add(checked());
@@ -129,13 +123,8 @@ record FindingParagraphs(
         .map(object -> object.json().path(ApiObject.MANAGED_BY))
         .filter(by -> by.path("tool").asText().equals("helm"))
         .filter(_ -> !change.field().isEmpty() && change.before().equals(change.after()))
-        .map(
-            by ->
-                Text.of(
-                    "diagnosis.helm-unread",
-                    change.object(),
-                    by.path("name").asText(),
-                    change.namespace()));
+        .map(by -> by.path("name").asText())
+        .map(name -> Text.of("diagnosis.helm-unread", change.object(), name, change.namespace()));
   }
 
   private Text change(Change change) {
@@ -195,6 +184,6 @@ record FindingParagraphs(
   }
 
   private static Text joined(List<Text> parts) {
-    return Text.join(" ", parts.stream().filter(part -> !part.isEmpty()).toList());
+    return Phrases.sentences(parts.toArray(Text[]::new));
   }
 }

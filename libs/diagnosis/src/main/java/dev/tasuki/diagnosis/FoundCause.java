@@ -1,7 +1,9 @@
 package dev.tasuki.diagnosis;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.Verdict;
 import dev.tasuki.values.message.Text;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -24,6 +26,10 @@ final class FoundCause {
     this.suspect = suspect;
   }
 
+  Verdict verdict(Situation situation, Harm harm) {
+    return new Verdict(situation, suspect, failsRequests && harm.seen());
+  }
+
   boolean isRelated() {
     return depth >= 0;
   }
@@ -34,11 +40,8 @@ final class FoundCause {
         suspect.kind() == CauseKind.CRONJOB
             || suspect
                 .workload()
-                .filter(
-                    one ->
-                        one.toString().equals(suspect.object())
-                            && (one.isJob() || one.resource().is("Pod"))
-                            && one.live().isEmpty())
+                .filter(one -> one.toString().equals(suspect.object()))
+                .filter(one -> one.runsOnce() && one.live().isEmpty())
                 .isPresent();
     return isRelated() && (!ofATask || ofSubject);
   }
@@ -54,11 +57,7 @@ final class FoundCause {
 
   /** One object at fault in one way is one cause, however many workloads it hits. */
   static String key(Suspect suspect) {
-    return suspect.kind()
-        + " "
-        + suspect.namespace()
-        + "/"
-        + suspect.object()
-        + (suspect.isVague() ? "?" : "");
+    String object = suspect.namespace() + "/" + suspect.object();
+    return suspect.kind() + " " + object + (suspect.isVague() ? "?" : "");
   }
 }

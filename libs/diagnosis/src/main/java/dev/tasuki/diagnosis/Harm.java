@@ -11,11 +11,10 @@ import dev.tasuki.diagnosis.rule.traffic.LoggedHarm;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * What users suffer.
@@ -33,18 +32,28 @@ record Harm(boolean seen, boolean ofRequests, Text text, Optional<KeptSeries> se
 
   static Harm of(Situation situation, SnapshotMetrics measured) {
     Harm harm = find(situation, measured);
-    return new Harm(harm.seen, harm.ofRequests, withBounds(situation, harm.text), harm.series);
+    Text starting = harm.seen ? Text.EMPTY : starting(situation);
+    Text text = Phrases.sentences(harm.text, logCut(situation), starting);
+    return new Harm(harm.seen, harm.ofRequests, text, harm.series);
   }
 
-  private static Text withBounds(Situation situation, Text text) {
+  /** Names the workloads that lack pods only because some are starting; empty for none. */
+  static Text starting(Situation situation) {
+    List<Workload> starting =
+        situation.path().stream()
+            .filter(one -> one.lacksPods() && !situation.isShortOfPods(one))
+            .toList();
+    return starting.isEmpty() ? Text.EMPTY : Text.of("diagnosis.starting", Phrases.some(starting));
+  }
+
+  private static Text logCut(Situation situation) {
     for (Workload workload : situation.path()) {
       Optional<Instant> cut = LogExtent.cutAt(situation, workload);
       if (cut.isPresent()) {
-        return Phrases.sentences(
-            text, Text.of("diagnosis.log-cut", workload, Phrases.moment(cut.get())));
+        return Text.of("diagnosis.log-cut", workload, Phrases.moment(cut.get()));
       }
     }
-    return text;
+    return Text.EMPTY;
   }
 
   private static Harm find(Situation situation, SnapshotMetrics measured) {
@@ -57,7 +66,9 @@ record Harm(boolean seen, boolean ofRequests, Text text, Optional<KeptSeries> se
       return new Harm(true, true, ofRequests(situation, failing), rise.map(MeasuredHarm::series));
     }
     List<Workload> down =
-        situation.path().stream().filter(one -> one.desired() > 0 && one.available() == 0).toList();
+        situation.path().stream()
+            .filter(one -> one.available() == 0 && situation.isShortOfPods(one))
+            .toList();
     if (!down.isEmpty()) {
       return new Harm(true, Text.of("diagnosis.harm-down", Phrases.some(down)));
     }
@@ -92,22 +103,12 @@ record Harm(boolean seen, boolean ofRequests, Text text, Optional<KeptSeries> se
 
   /** As the workload that is nearest to the users has logged them. */
   private static Text ofRequests(Situation situation, List<FailingRequests> failing) {
-    Set<Workload> called =
-        failing.stream()
-            .map(FailingRequests::workload)
-            .distinct()
-            .flatMap(
-                caller ->
-                    situation.calls(caller).stream()
-                        .flatMap(call -> situation.backends(call).stream())
-                        .filter(one -> !one.equals(caller)))
-            .collect(Collectors.toSet());
+    List<Workload> all = failing.stream().map(FailingRequests::workload).distinct().toList();
     Workload front =
-        failing.stream()
-            .map(FailingRequests::workload)
-            .filter(one -> !called.contains(one))
+        all.stream()
+            .filter(one -> Collections.disjoint(situation.callers(one), all))
             .findFirst()
-            .orElse(failing.getFirst().workload());
+            .orElse(all.getFirst());
     List<Text> routes =
         situation.traffic().failing(front).stream()
             .map(one -> Phrases.fails(situation, one))

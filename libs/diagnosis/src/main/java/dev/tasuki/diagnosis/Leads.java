@@ -1,10 +1,14 @@
 package dev.tasuki.diagnosis;
 
+import static java.util.stream.Collectors.toSet;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Lead;
 import dev.tasuki.diagnosis.errors.KnownError;
 import dev.tasuki.diagnosis.log.ErrorKind;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.ErrorLine;
+import dev.tasuki.diagnosis.path.PodHealth;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.RecentChange;
@@ -22,17 +26,15 @@ import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds what is worth a look although no rule explains it. */
-final class Leads {
+record Leads(Situation situation, Cluster cluster, CauseSearch search, Set<String> blamed) {
   private static final int MOST = 8;
   private static final int ERRORS = 4;
   private static final Duration FRESH = Duration.ofMinutes(10);
@@ -57,31 +59,28 @@ final class Leads {
           "PodDisruptionBudget");
 
   /** An object, and what was seen of it. */
-  record Seen(String namespace, String object, Text text) {}
+  record Seen(String namespace, String object, Text text) {
+    Seen(ApiObject object, Text text) {
+      this(object.namespace(), object.id(), text);
+    }
 
-  private final Situation situation;
-  private final Cluster cluster;
-  private final CauseSearch search;
-  private final Set<String> blamed;
-
-  private Leads(Situation situation, CauseSearch search) {
-    this.situation = situation;
-    this.cluster = situation.cluster();
-    this.search = search;
-    this.blamed =
-        search.all().stream().map(one -> one.suspect.object()).collect(Collectors.toSet());
+    Lead typed() {
+      return new Lead(namespace, ShortText.of(object, 400), text.rendered());
+    }
   }
 
   static List<Seen> of(SnapshotMetrics measured, CauseSearch search, List<FoundCause> shown) {
-    Leads leads = new Leads(measured.situation(), search);
+    Situation situation = measured.situation();
+    Set<String> blamed = search.all().stream().map(one -> one.suspect.object()).collect(toSet());
+    Leads leads = new Leads(situation, situation.cluster(), search, blamed);
     return Stream.of(
             leads.unusableRows(),
-            Neighbours.beside(leads.situation, shown).stream(),
+            Neighbours.beside(situation, shown).stream(),
             leads.errors(),
             leads.ofMetrics(measured),
             leads.conditions(),
             leads.warnings(),
-            ObjectLeads.of(leads.situation, leads.blamed),
+            ObjectLeads.of(situation, blamed),
             leads.danglingAddresses())
         .flatMap(some -> some)
         .limit(MOST)
@@ -103,26 +102,21 @@ final class Leads {
         .map(
             one ->
                 new Seen(
-                    one.source().namespace(),
-                    one.source().id(),
+                    one.source(),
                     Text.of("diagnosis.rows-unusable", one.file(), one.source(), one.why())));
   }
 
   /** Those that began last come first. */
   private Stream<Seen> errors() {
-    Map<Workload, ErrorLine> open = new LinkedHashMap<>();
-    for (Workload workload : situation.path()) {
-      if (!search.explains(workload)) {
-        unexplained(workload)
-            .filter(error -> !isEvidence(workload, error))
-            .ifPresent(error -> open.put(workload, error));
-      }
-    }
     Comparator<Map.Entry<Workload, ErrorLine>> order =
-        Comparator.comparing(
-                (Map.Entry<Workload, ErrorLine> one) -> !one.getValue().event().surged())
-            .thenComparing(one -> one.getValue().kind() == ErrorKind.ANSWER);
-    return open.entrySet().stream()
+        Map.Entry.comparingByValue(
+            Comparator.comparing((ErrorLine error) -> !error.event().surged())
+                .thenComparing(error -> error.kind() == ErrorKind.ANSWER));
+    return situation.path().stream()
+        .filter(one -> !search.explains(one))
+        .filter(one -> !new PodHealth(situation).isSettling(one) || situation.mayDoHarm(one))
+        .flatMap(one -> unexplained(one).map(error -> Map.entry(one, error)).stream())
+        .filter(one -> !isEvidence(one.getKey(), one.getValue()))
         .sorted(order)
         .limit(ERRORS)
         .map(one -> ofError(one.getKey(), one.getValue()));
@@ -131,11 +125,8 @@ final class Leads {
   private Optional<ErrorLine> unexplained(Workload workload) {
     List<ErrorLine> errors =
         situation.errors(workload).stream()
-            .filter(
-                error ->
-                    error.event().answers().isEmpty()
-                        && !isOfACause(error)
-                        && (error.event().surged() || situation.mayDoHarm(workload)))
+            .filter(error -> error.event().answers().isEmpty() && !isOfACause(error))
+            .filter(error -> error.event().surged() || situation.mayDoHarm(workload))
             .toList();
     return ErrorLine.count(errors) < ErrorLine.TELLING
         ? Optional.empty()
@@ -156,21 +147,9 @@ final class Leads {
 
   private Seen ofError(Workload workload, ErrorLine error) {
     Text meaning = error.known().map(KnownError::meaning).orElse(Text.EMPTY);
-    Text next =
-        error
-            .known()
-            .map(row -> Phrases.next(row, Optional.of(error.pod()), Optional.empty()))
-            .filter(text -> !text.isEmpty())
-            .orElseGet(
-                () ->
-                    Text.of(
-                        "diagnosis.read-log",
-                        error.pod(),
-                        error.container(),
-                        workload.namespace()));
+    Text next = Phrases.next(error, Optional.of(error.pod()), Optional.empty());
     return new Seen(
-        workload.namespace(),
-        workload.toString(),
+        workload.resource(),
         Phrases.sentences(Phrases.logs(workload, error), meaning, unprovedChange(workload), next));
   }
 
@@ -185,11 +164,8 @@ final class Leads {
 
   private Stream<Seen> conditions() {
     return cluster.snapshot().objects().stream()
-        .filter(
-            one ->
-                one.namespace().equals(situation.namespace())
-                    && !JUDGED.contains(one.kind())
-                    && isOfInterest(one.id()))
+        .filter(one -> one.namespace().equals(situation.namespace()))
+        .filter(one -> !JUDGED.contains(one.kind()) && isOfInterest(one.id()))
         .flatMap(one -> badCondition(one).stream());
   }
 
@@ -202,15 +178,12 @@ final class Leads {
       String status = condition.path("status").asText();
       if ((status.equals("False") && GOOD.matcher(type).matches())
           || (status.equals("True") && BAD.matcher(type).matches())) {
-        Text said =
-            Phrases.quoted(
-                (condition.path("reason").asText() + ": " + condition.path("message").asText())
-                    .replaceAll("^: |: $", ""));
-        return Optional.of(
-            new Seen(
-                object.namespace(),
-                object.id(),
-                Text.of("diagnosis.lead-condition", object, ShortText.of(type, 80), status, said)));
+        String words =
+            condition.path("reason").asText() + ": " + condition.path("message").asText();
+        Text said = Phrases.quoted(words.replaceAll("^: |: $", ""));
+        Text text =
+            Text.of("diagnosis.lead-condition", object, ShortText.of(type, 80), status, said);
+        return Optional.of(new Seen(object, text));
       }
     }
     return Optional.empty();
@@ -221,38 +194,28 @@ final class Leads {
     Set<String> seen = new HashSet<>();
     return cluster
         .events(situation.namespace())
-        .filter(
-            event ->
-                event.isWarning()
-                    && situation.within(FRESH, event.at())
-                    && isOpen(event)
-                    && seen.add(event.object()))
-        .map(
-            event ->
-                new Seen(
-                    situation.namespace(),
-                    event.object(),
-                    Text.of(
-                        "diagnosis.lead-warning",
-                        event.object(),
-                        situation.age(event.at()),
-                        Phrases.quoted(
-                            event.resource().text("/reason") + ": " + event.message()))));
+        .filter(event -> event.isWarning() && situation.within(FRESH, event.at()))
+        .filter(event -> isOpen(event) && seen.add(event.object()))
+        .map(this::ofWarning);
+  }
+
+  private Seen ofWarning(ApiEvent event) {
+    Text said = Phrases.quoted(event.resource().text("/reason") + ": " + event.message());
+    Text text = Text.of("diagnosis.lead-warning", event.object(), situation.age(event.at()), said);
+    return new Seen(situation.namespace(), event.object(), text);
   }
 
   /** Whether the problem that the event reports is neither over nor explained. */
   private boolean isOpen(ApiEvent event) {
     Optional<ApiObject> object = cluster.find(situation.namespace(), event.object());
+    boolean ofResizing = event.resource().text("/reason").contains("Resize");
     return switch (event.resource().text("/involvedObject/kind")) {
       case "Pod" -> object.map(Pod::new).filter(pod -> isOpenOf(pod, event)).isPresent();
       case "Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "Endpoints" -> false;
       case "PersistentVolumeClaim" ->
           isOfInterest(event.object())
               && object
-                  .filter(
-                      claim ->
-                          !claim.text("/status/phase").equals("Bound")
-                              || event.resource().text("/reason").contains("Resize"))
+                  .filter(claim -> ofResizing || !claim.text("/status/phase").equals("Bound"))
                   .isPresent();
       default -> isOfInterest(event.object());
     };
@@ -283,20 +246,16 @@ final class Leads {
         search.all().stream().allMatch(FoundCause::isVague)
             && (situation.traffic().fails() || !situation.subject().wide());
     return situation.calls().stream()
-        .filter(
-            call ->
-                ServiceMissing.dangles(situation, call)
-                    && (wanted || ServiceMissing.looksMistyped(situation, call))
-                    && !search.explains(call.caller().orElseThrow()))
+        .filter(call -> ServiceMissing.dangles(situation, call))
+        .filter(call -> wanted || ServiceMissing.looksMistyped(situation, call))
+        .filter(call -> !search.explains(call.caller().orElseThrow()))
         .map(Leads::ofAddress);
   }
 
   private static Seen ofAddress(Call call) {
     Workload caller = call.caller().orElseThrow();
+    Text setting = call.setting().orElseThrow().text();
     return new Seen(
-        caller.namespace(),
-        caller.toString(),
-        Text.of(
-            "diagnosis.lead-address", caller, call.setting().orElseThrow().text(), call.address()));
+        caller.resource(), Text.of("diagnosis.lead-address", caller, setting, call.address()));
   }
 }

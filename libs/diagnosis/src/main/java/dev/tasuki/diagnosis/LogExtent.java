@@ -36,17 +36,14 @@ public record LogExtent(Read.LogEnd log, int lines, Duration age) {
     Situation situation = new Situation(snapshot);
     return situation.path().stream()
         .sorted(Comparator.comparing(one -> failures(situation, one).findAny().isEmpty()))
-        .flatMap(
-            workload ->
-                workload.ready().stream()
-                    .flatMap(
-                        pod ->
-                            pod.containers().stream()
-                                .flatMap(
-                                    container ->
-                                        further(situation, workload, pod, container).stream())))
+        .flatMap(one -> one.ready().stream().flatMap(pod -> further(situation, one, pod)))
         .limit(LOGS)
         .toList();
+  }
+
+  private static Stream<LogExtent> further(Situation situation, Workload workload, Pod pod) {
+    return pod.containers().stream()
+        .flatMap(one -> further(situation, workload, pod, one).stream());
   }
 
   private static Optional<LogExtent> further(
@@ -57,11 +54,8 @@ public record LogExtent(Read.LogEnd log, int lines, Duration age) {
     boolean beganEarlier =
         container.started().isBefore(from)
             && failures(situation, workload)
-                .anyMatch(
-                    one ->
-                        !one.surged()
-                            && one.since().isBefore(from.plusSeconds(120))
-                            && log.contains(one));
+                .filter(one -> !one.surged() && one.since().isBefore(from.plusSeconds(120)))
+                .anyMatch(log::contains);
     return beganEarlier || cut.isPresent()
         ? Optional.of(
             new LogExtent(pod.log(container, false), MOST_LINES, beganEarlier ? GREATEST_AGE : AGE))
@@ -80,9 +74,7 @@ public record LogExtent(Read.LogEnd log, int lines, Duration age) {
   static Optional<Instant> cutAt(Situation situation, Workload workload) {
     return workload.ready().stream()
         .flatMap(
-            pod ->
-                pod.containers().stream()
-                    .flatMap(container -> cutAt(situation, pod, container).stream()))
+            pod -> pod.containers().stream().flatMap(one -> cutAt(situation, pod, one).stream()))
         .max(Comparator.naturalOrder());
   }
 

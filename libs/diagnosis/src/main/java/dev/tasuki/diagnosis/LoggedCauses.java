@@ -2,6 +2,7 @@ package dev.tasuki.diagnosis;
 
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.Verdict;
 import dev.tasuki.diagnosis.rule.traffic.LoggedHarm;
 import dev.tasuki.diagnosis.rule.traffic.Misrouted;
 import dev.tasuki.diagnosis.snapshot.Workload;
@@ -24,23 +25,22 @@ record LoggedCauses(
     Map<Workload, List<FoundCause>> ofWorkloads) {
   /** If a change of the gateway is blamed already, this says what that change did. */
   void addWrongRoute() {
-    Optional<LoggedHarm> misrouted = Misrouted.check(situation);
-    if (misrouted.isEmpty()) {
-      return;
-    }
+    Optional<LoggedHarm> misrouted =
+        Misrouted.check(situation).filter(one -> Verdict.stands(situation, one.suspect()));
     if (related().allMatch(FoundCause::isVague)) {
-      add(misrouted.get());
-      return;
+      misrouted.ifPresent(this::add);
+    } else if (misrouted.isPresent()) {
+      Suspect suspect = misrouted.get().suspect();
+      related()
+          .filter(one -> one.suspect.workload().equals(suspect.workload()))
+          .forEach(one -> one.suspect.because(suspect.summary()));
     }
-    Suspect suspect = misrouted.get().suspect();
-    related()
-        .filter(one -> one.suspect.workload().equals(suspect.workload()))
-        .forEach(one -> one.suspect.because(suspect.summary()));
   }
 
   void addIfNothingWasFound() {
     if (related().findAny().isEmpty()) {
       LoggedHarm.in(situation).stream()
+          .filter(one -> Verdict.stands(situation, one.suspect()))
           .min(Comparator.comparing(one -> one.harm().isEmpty()))
           .ifPresent(this::add);
     }

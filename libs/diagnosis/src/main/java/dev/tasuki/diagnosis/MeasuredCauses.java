@@ -3,6 +3,7 @@ package dev.tasuki.diagnosis;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.Verdict;
 import dev.tasuki.diagnosis.rule.metrics.GrowingQueue;
 import dev.tasuki.diagnosis.rule.metrics.MetricRules;
 import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
@@ -29,6 +30,9 @@ record MeasuredCauses(
 
   void add() {
     for (Suspect suspect : MetricRules.check(measured, this::hasANamedCause)) {
+      if (!Verdict.stands(measured.situation(), suspect)) {
+        continue;
+      }
       Workload workload = suspect.workload().orElseThrow();
       FoundCause cause =
           found.computeIfAbsent(FoundCause.key(suspect), _ -> new FoundCause(suspect));

@@ -47,25 +47,13 @@ final class MetricReads {
               .limit(WORKLOADS)
               .toList();
       if (!workloads.isEmpty()) {
-        reads.add(
-            new Read.Metrics(
-                new MetricScope(
-                    namespace,
-                    objects(situation, workloads),
-                    nodes(workloads),
-                    List.of(),
-                    addresses(situation, workloads))));
+        reads.add(new Read.Metrics(scope(situation, namespace, workloads)));
       }
       List<Workload> slower =
           measured.slower().stream().filter(one -> one.namespace().equals(namespace)).toList();
       if (!slower.isEmpty()) {
-        reads.add(
-            new Read.Metrics(
-                new MetricScope(
-                    namespace,
-                    List.of(),
-                    nodes(slower),
-                    pods(slower).map(Pod::name).limit(PODS).toList())));
+        List<String> pods = pods(slower).map(Pod::name).limit(PODS).toList();
+        reads.add(new Read.Metrics(new MetricScope(namespace, List.of(), nodes(slower), pods)));
         // For their zones.
         nodes(workloads).keySet().forEach(node -> reads.add(new Read.One("Node", "", node)));
       }
@@ -73,7 +61,8 @@ final class MetricReads {
     return reads;
   }
 
-  private static List<String> objects(Situation situation, List<Workload> workloads) {
+  private static MetricScope scope(
+      Situation situation, String namespace, List<Workload> workloads) {
     Stream<String> services =
         workloads.stream()
             .flatMap(one -> situation.services().of(one).stream())
@@ -82,14 +71,16 @@ final class MetricReads {
             .limit(WORKLOADS);
     Stream<String> claims =
         pods(workloads)
-            .flatMap(
-                pod -> pod.resource().at("/spec/volumes").findValuesAsText("claimName").stream())
+            .flatMap(Pod::claimNames)
             .distinct()
             .limit(CLAIMS)
             .map(name -> "PersistentVolumeClaim/" + name);
-    return Stream.of(workloads.stream().map(Workload::toString), services, claims)
-        .flatMap(some -> some)
-        .toList();
+    List<String> objects =
+        Stream.of(workloads.stream().map(Workload::toString), services, claims)
+            .flatMap(some -> some)
+            .toList();
+    return new MetricScope(
+        namespace, objects, nodes(workloads), List.of(), addresses(situation, workloads));
   }
 
   /** The address of a pod in its node's network is also that of other programs. */

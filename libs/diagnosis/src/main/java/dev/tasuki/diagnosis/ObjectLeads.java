@@ -3,8 +3,6 @@ package dev.tasuki.diagnosis;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.workload.ControllerFails;
 import dev.tasuki.diagnosis.rule.workload.ScheduleSwitchedOff;
-import dev.tasuki.diagnosis.snapshot.ApiObject;
-import dev.tasuki.values.message.Text;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -21,14 +19,12 @@ final class ObjectLeads {
             .distinct()
             .flatMap(
                 one ->
-                    ControllerFails.report(one).map(text -> seen(one.resource(), text)).stream());
+                    ControllerFails.report(one)
+                        .map(text -> new Leads.Seen(one.resource(), text))
+                        .stream());
     Stream<Leads.Seen> schedules =
         ScheduleSwitchedOff.all(situation)
-            .map(one -> seen(one, ScheduleSwitchedOff.summary(situation, one)));
+            .map(one -> new Leads.Seen(one, ScheduleSwitchedOff.summary(situation, one)));
     return Stream.concat(reports, schedules).filter(one -> !blamed.contains(one.object()));
-  }
-
-  private static Leads.Seen seen(ApiObject object, Text text) {
-    return new Leads.Seen(object.namespace(), object.id(), text);
   }
 }

@@ -3,6 +3,7 @@ package dev.tasuki.diagnosis;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -15,48 +16,38 @@ record Ranking(List<FoundCause> shown, List<FoundCause> more) {
   private static final int MOST = 3;
 
   /**
-   * The subject's own cause, then what fails requests, then the deepest. What is vague or unrelated
-   * shows only for want of better.
+   * The subject's own cause, then what fails requests, then the deepest, then what is confirmed.
+   * What is vague or unrelated shows only for want of better.
    */
-  static Ranking of(List<FoundCause> found) {
+  static Ranking of(List<FoundCause> found, Predicate<FoundCause> confirmed) {
     boolean named = found.stream().anyMatch(one -> one.mayExplainAnOutage() && !one.isVague());
     Comparator<FoundCause> order =
         Comparator.comparing((FoundCause one) -> !one.ofSubject || (named && one.isVague()))
             .thenComparing(one -> !one.isRelated())
             .thenComparing(one -> !one.failsRequests)
             .thenComparing(one -> one.symptoms.isEmpty())
-            .thenComparingInt(one -> -one.depth);
+            .thenComparingInt(one -> -one.depth)
+            .thenComparing(confirmed.negate()::test);
     boolean harmIsNamed =
         found.stream()
             .anyMatch(one -> !one.isVague() && (one.failsRequests || one.takesAWorkloadDown()));
+    Predicate<FoundCause> onlyClue =
+        one -> one.failsRequests && !harmIsNamed && one.suspect.kind() == CauseKind.DEPENDENCY;
     List<FoundCause> ordered =
         found.stream()
-            .filter(
-                one ->
-                    one.ofSubject
-                        || (one.failsRequests
-                            && !harmIsNamed
-                            && one.suspect.kind() == CauseKind.DEPENDENCY)
-                        || isWorthShowing(one, named))
+            .filter(one -> one.ofSubject || onlyClue.test(one) || isWorthShowing(one, named))
             .sorted(order)
             .toList();
     Stream<FoundCause> lackingPods =
         found.stream()
-            .filter(
-                one ->
-                    one.isRelated()
-                        && one.suspect.kind() == CauseKind.UNAVAILABLE
-                        && !ordered.contains(one));
+            .filter(one -> one.isRelated() && one.suspect.kind() == CauseKind.UNAVAILABLE)
+            .filter(one -> !ordered.contains(one));
     return new Ranking(
         ordered.stream().limit(MOST).toList(),
         Stream.concat(ordered.stream().skip(MOST), lackingPods).toList());
   }
 
-  /**
-   * Whether a cause is shown.
-   *
-   * @param named there is a cause that is related and not vague
-   */
+  /** Once a related cause is named, neither a vague nor an unrelated one is shown. */
   private static boolean isWorthShowing(FoundCause cause, boolean named) {
     return cause.isRelated() ? !named || !cause.isVague() : !named && !cause.isVague();
   }

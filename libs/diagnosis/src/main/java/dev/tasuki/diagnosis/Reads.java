@@ -9,6 +9,8 @@ import dev.tasuki.diagnosis.path.Refusal;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.traffic.Misrouted;
 import dev.tasuki.diagnosis.rule.workload.BudgetBlocksDrain;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
+import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Container;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Read;
@@ -117,26 +119,21 @@ public final class Reads {
     // Every workload gets the log of one pod before any gets that of a second.
     return IntStream.range(0, PODS_OF_ONE)
         .boxed()
-        .flatMap(
-            turn ->
-                wanted.stream()
-                    .flatMap(
-                        one ->
-                            Stream.concat(situation.failing(one).stream(), one.live().stream())
-                                .distinct()
-                                .skip(turn)
-                                .limit(1)))
+        .flatMap(turn -> wanted.stream().flatMap(one -> worstFirst(one).skip(turn).limit(1)))
         .flatMap(pod -> pod.containers().stream().flatMap(container -> logs(pod, container)));
   }
 
+  private Stream<Pod> worstFirst(Workload workload) {
+    return Stream.concat(situation.failing(workload).stream(), workload.live().stream()).distinct();
+  }
+
   private Stream<Read> logs(Pod pod, Container container) {
+    boolean nodeIsDown =
+        situation.cluster().node(pod).stream()
+            .anyMatch(node -> node.condition("Ready", "True").isEmpty());
     if (container.completed()
         || (!container.running() && container.end().isEmpty())
-        || situation
-            .cluster()
-            .find("Node", "", pod.node())
-            .filter(node -> node.condition("Ready", "True").isEmpty())
-            .isPresent()) {
+        || nodeIsDown) {
       return Stream.empty();
     }
     return needsPreviousLog(pod, container)
@@ -171,12 +168,7 @@ public final class Reads {
         && workload.pods().stream().allMatch(Pod::live)) {
       return;
     }
-    Stream.concat(failing.stream(), workload.pods().stream().filter(pod -> !pod.live()))
-        .map(Pod::node)
-        .filter(node -> !node.isEmpty())
-        .distinct()
-        .limit(BY_NAME)
-        .forEach(node -> reads.add(new Read.One("Node", "", node)));
+    nodes(Stream.concat(failing.stream(), workload.pods().stream().filter(pod -> !pod.live())));
     if (!failing.isEmpty() || !errors.isEmpty()) {
       secrets(workload);
     }
@@ -195,27 +187,17 @@ public final class Reads {
   }
 
   private void secrets(Workload workload) {
-    PodSetting.sources(workload).stream()
-        .filter(source -> source.startsWith("Secret/"))
-        .limit(BY_NAME)
-        .forEach(
-            source ->
-                reads.add(
-                    new Read.One(
-                        "Secret", workload.namespace(), source.substring("Secret/".length()))));
+    Stream<String> names = PodSetting.secrets(workload).stream().map(id -> id.split("/", 2)[1]);
+    byName("Secret", workload.namespace(), names);
   }
 
   private void volumes(String namespace) {
     all("PersistentVolumeClaim", namespace);
     all("StorageClass", "");
-    boolean unbound =
-        situation
-            .cluster()
-            .all("PersistentVolumeClaim", namespace)
-            .anyMatch(claim -> !claim.text("/status/phase").equals("Bound"));
-    if (unbound
-        || situation
-            .cluster()
+    Cluster cluster = situation.cluster();
+    List<ApiObject> claims = cluster.all("PersistentVolumeClaim", namespace).toList();
+    if (claims.stream().anyMatch(claim -> !claim.text("/status/phase").equals("Bound"))
+        || cluster
             .all("ResourceQuota", namespace)
             .anyMatch(quota -> quota.at("/spec/hard").has("requests.storage"))) {
       all("PersistentVolume", "");
@@ -224,17 +206,10 @@ public final class Reads {
         situation.workloads().stream()
             .flatMap(one -> one.live().stream())
             .filter(pod -> pod.node().isEmpty())
-            .flatMap(
-                pod -> pod.resource().at("/spec/volumes").findValuesAsText("claimName").stream())
+            .flatMap(Pod::claimNames)
             .collect(Collectors.toSet());
-    situation
-        .cluster()
-        .all("PersistentVolumeClaim", namespace)
-        .filter(claim -> waiting.contains(claim.name()))
-        .map(claim -> claim.text("/spec/volumeName"))
-        .filter(name -> !name.isEmpty())
-        .limit(BY_NAME)
-        .forEach(name -> reads.add(new Read.One("PersistentVolume", "", name)));
+    Stream<ApiObject> needed = claims.stream().filter(claim -> waiting.contains(claim.name()));
+    byName("PersistentVolume", "", needed.map(claim -> claim.text("/spec/volumeName")));
   }
 
   /** The cluster's DNS, once a name has not been found or a request has timed out. */
@@ -246,26 +221,23 @@ public final class Reads {
       reads.add(new Read.One("ConfigMap", ClusterNames.NAMESPACE, ClusterNames.COREDNS));
       reads.add(new Read.One("Deployment", ClusterNames.NAMESPACE, ClusterNames.COREDNS));
       // Their labels say whether they use that CoreDNS at all.
-      situation.examined().stream()
-          .filter(one -> !situation.errors(one).isEmpty())
-          .flatMap(one -> one.live().stream())
-          .map(Pod::node)
-          .filter(node -> !node.isEmpty())
-          .distinct()
-          .limit(BY_NAME)
-          .forEach(node -> reads.add(new Read.One("Node", "", node)));
+      nodes(
+          situation.examined().stream()
+              .filter(one -> !situation.errors(one).isEmpty())
+              .flatMap(one -> one.live().stream()));
     }
   }
 
   /** Whether the pods that a budget holds are on cordoned nodes. */
   private void budgets() {
-    situation.examined().stream()
-        .filter(one -> !BudgetBlocksDrain.blocking(situation.cluster(), one).isEmpty())
-        .flatMap(one -> one.ready().stream())
-        .map(Pod::node)
-        .distinct()
-        .limit(BY_NAME)
-        .forEach(node -> reads.add(new Read.One("Node", "", node)));
+    nodes(
+        situation.examined().stream()
+            .filter(one -> !BudgetBlocksDrain.blocking(situation.cluster(), one).isEmpty())
+            .flatMap(one -> one.ready().stream()));
+  }
+
+  private void nodes(Stream<Pod> pods) {
+    byName("Node", "", pods.map(Pod::node));
   }
 
   private void applications() {
@@ -278,5 +250,13 @@ public final class Reads {
 
   private void all(String kind, String namespace) {
     reads.add(new Read.All(kind, namespace));
+  }
+
+  private void byName(String kind, String namespace, Stream<String> names) {
+    names
+        .filter(name -> !name.isEmpty())
+        .distinct()
+        .limit(BY_NAME)
+        .forEach(name -> reads.add(new Read.One(kind, namespace, name)));
   }
 }

@@ -15,7 +15,6 @@ import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
 import dev.tasuki.diagnosis.rule.traffic.LoggedHarm;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
-import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Read;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.diagnosis.snapshot.Workload;
@@ -108,19 +107,14 @@ public final class RecoveryCheck {
       return Optional.empty();
     }
     Rise rise = then.get();
+    String signal = series.signal().word();
     String before = series.shown(rise.level());
     List<KeptSeries> kept = List.of(SeriesExcerpt.of(series, rise.since(), rise.usual()));
     OptionalDouble lately = series.median(now.minus(LATELY), now);
     if (lately.isEmpty()) {
+      Text summary = Text.of("recovery.no-data", series.title(), before).rendered();
       return Optional.of(
-          new MeasureRecovery.Output(
-              false,
-              false,
-              series.signal().word(),
-              before,
-              "",
-              Text.of("recovery.no-data", series.title(), before).rendered(),
-              kept));
+          new MeasureRecovery.Output(false, false, signal, before, "", summary, kept));
     }
     double value = lately.getAsDouble();
     boolean bearable =
@@ -128,29 +122,18 @@ public final class RecoveryCheck {
             && !SnapshotMetrics.isSlow(rise.usual(), value)
             && value < rise.level() / 2;
     boolean gone = value < rise.threshold() || bearable;
+    String after = series.shown(value);
     Text summary =
-        Text.of(
-            "recovery.compared",
-            series.title(),
-            before,
-            series.shown(value),
-            series.shown(rise.usual()));
+        Text.of("recovery.compared", series.title(), before, after, series.shown(rise.usual()));
     return Optional.of(
-        new MeasureRecovery.Output(
-            gone,
-            !gone,
-            series.signal().word(),
-            before,
-            series.shown(value),
-            summary.rendered(),
-            kept));
+        new MeasureRecovery.Output(gone, !gone, signal, before, after, summary.rendered(), kept));
   }
 
   private static MeasureRecovery.Output byDiagnosis(Situation situation, Diagnose.Output found) {
     Snapshot snapshot = situation.cluster().snapshot();
     Optional<Cause> cause =
         found.causes().stream()
-            .filter(one -> one.related() && !hasPassed(snapshot, one))
+            .filter(one -> one.related() && !hasPassed(situation, one))
             .filter(one -> !StandingCauses.include(one, snapshot.asked()))
             .filter(one -> !one.reason().equals(LoggedHarm.ISOLATED))
             .findFirst();
@@ -159,6 +142,10 @@ public final class RecoveryCheck {
       // In a whole namespace, a cause that harms nobody may have nothing to do with the change.
       boolean remains = found.harmed() || !snapshot.asked().of().isEmpty();
       return new MeasureRecovery.Output(false, remains, "diagnosis", "", "", seen, List.of());
+    }
+    Text starting = Harm.starting(situation).rendered();
+    if (!starting.isEmpty()) {
+      return new MeasureRecovery.Output(false, false, "diagnosis", "", "", starting, List.of());
     }
     List<String> unread =
         Stream.concat(
@@ -182,15 +169,12 @@ public final class RecoveryCheck {
   }
 
   /** A diagnosis names a kill or an eviction for an hour, also when all pods are Ready again. */
-  private static boolean hasPassed(Snapshot snapshot, Cause cause) {
+  private static boolean hasPassed(Situation situation, Cause cause) {
+    String key = situation.namespace() + "/" + cause.workload();
     return OF_THE_PAST.contains(cause.kind())
-        && Workload.in(new Cluster(snapshot)).stream()
-            .anyMatch(
-                one ->
-                    one.toString().equals(cause.workload())
-                        && one.namespace().equals(snapshot.asked().namespace())
-                        && !one.lacksPods()
-                        && one.ready().size() == one.live().size());
+        && situation.workloads().stream()
+            .filter(one -> one.resource().key().equals(key))
+            .anyMatch(one -> !one.lacksPods() && one.ready().size() == one.live().size());
   }
 
   /** Few roles allow every kind, but harm shows in pods and their logs. */

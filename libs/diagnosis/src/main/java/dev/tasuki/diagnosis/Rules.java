@@ -164,9 +164,9 @@ final class Rules {
       List.of(
           new WrongDnsPolicy(),
           new DnsDown(),
-          new ServiceMissing(),
+          ServiceMissing::check,
           new WrongCorefile(),
-          new WrongPort(),
+          WrongPort::check,
           new SelectsNoPod(),
           new ScaledToZero(),
           new SelectsOtherPods(),

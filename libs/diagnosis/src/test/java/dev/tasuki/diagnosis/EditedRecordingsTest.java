@@ -26,7 +26,11 @@ class EditedRecordingsTest {
         editing(
             snapshot,
             "Pod/db-849",
-            pod -> pod.withObject("/metadata").put("creationTimestamp", "2026-01-05T09:00:00Z"));
+            pod -> {
+              String longAgo = "2026-01-05T09:00:00Z";
+              pod.withObject("/metadata").put("creationTimestamp", longAgo);
+              pod.withObject("/status/containerStatuses/0/state/running").put("startedAt", longAgo);
+            });
     snapshot =
         editing(
             snapshot,

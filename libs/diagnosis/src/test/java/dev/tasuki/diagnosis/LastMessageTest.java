@@ -70,6 +70,6 @@ class LastMessageTest {
     assertThat(story.finding())
         .contains("north", "south", "no grid")
         .doesNotContain("hunter2")
-        .hasSizeLessThan(1_200);
+        .hasSizeLessThan(1_400);
   }
 }

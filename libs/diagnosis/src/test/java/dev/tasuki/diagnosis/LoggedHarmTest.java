@@ -261,7 +261,7 @@ final class LoggedHarmTest {
   private void write(String workload, int from, int until, int perSecond, String line) {
     List<LogEvent> log = written.computeIfAbsent(workload, _ -> new ArrayList<>());
     for (int i = from * perSecond; i < until * perSecond; i++) {
-      log.add(LogEvent.unparsed(START.plusMillis(1_000L * i / perSecond), line));
+      log.add(Recordings.unparsed(START.plusMillis(1_000L * i / perSecond), line));
     }
     log.sort(Comparator.comparing(LogEvent::at));
   }

@@ -86,7 +86,8 @@ final class MeasuredShop {
             part,
             20,
             times,
-            values);
+            values,
+            Map.of());
     series.put(one.key(), one);
     return this;
   }

@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
 import dev.tasuki.catalogue.kubernetes.fixes.FixTable;
 import dev.tasuki.diagnosis.log.LogEvent;
+import dev.tasuki.diagnosis.log.LogLevel;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
@@ -20,9 +21,11 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -45,7 +48,7 @@ final class Recordings {
 
   /** A snapshot of real programs under traffic. */
   static Snapshot software(String name) {
-    return zipped(SOFTWARE.resolve(name + ".json.gz"));
+    return read(SOFTWARE.resolve(name + ".json.gz"));
   }
 
   static List<JsonNode> reportedCases() throws IOException {
@@ -54,11 +57,7 @@ final class Recordings {
 
   /** A snapshot that was written by hand after a report of a wrong answer. */
   static Snapshot reported(String name) {
-    try {
-      return Json.read(Files.readString(REPORTED.resolve(name + ".json")), Snapshot.class);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return read(REPORTED.resolve(name + ".json"));
   }
 
   /** With this JSON at a pointer, in the first object whose kind and name begin so. */
@@ -87,11 +86,19 @@ final class Recordings {
 
   /** By name and state, such as {@code quota.broken}. */
   static Snapshot of(String recording) {
-    return zipped(FAULTS.resolve("recorded/" + recording + ".json.gz"));
+    return read(FAULTS.resolve("recorded/" + recording + ".json.gz"));
   }
 
-  private static Snapshot zipped(Path file) {
-    try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
+  /** Every recording, and every snapshot that was written after a report. */
+  static List<Path> files() throws IOException {
+    try (Stream<Path> files = Files.walk(FAULTS.getParent())) {
+      return files.filter(file -> file.toString().matches(".*\\.json(\\.gz)?")).sorted().toList();
+    }
+  }
+
+  static Snapshot read(Path file) {
+    try (InputStream raw = Files.newInputStream(file);
+        InputStream in = file.toString().endsWith(".gz") ? new GZIPInputStream(raw) : raw) {
       return Json.mapper().readValue(in, Snapshot.class);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -114,7 +121,7 @@ final class Recordings {
     logs.replaceAll(
         (key, lines) ->
             key.contains("/Pod/" + pods)
-                ? text.lines().map(line -> LogEvent.unparsed(snapshot.at(), line)).toList()
+                ? text.lines().map(line -> unparsed(snapshot.at(), line)).toList()
                 : lines);
     return new Snapshot(
         snapshot.at(),
@@ -123,6 +130,11 @@ final class Recordings {
         logs,
         snapshot.answered(),
         snapshot.unread());
+  }
+
+  /** A plain line, which a snapshot parses as it does those of format 1. */
+  static LogEvent unparsed(Instant at, String line) {
+    return new LogEvent(at, line, "", LogLevel.NONE, at, 0, false, Optional.empty());
   }
 
   /** With one more object that was read. */

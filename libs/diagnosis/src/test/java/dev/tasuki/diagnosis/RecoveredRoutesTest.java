@@ -188,7 +188,7 @@ final class RecoveredRoutesTest {
   }
 
   private void write(int second, String line) {
-    log.add(LogEvent.unparsed(START.plusSeconds(second), line));
+    log.add(Recordings.unparsed(START.plusSeconds(second), line));
   }
 
   /** It judges the snapshot as it is read back from a file. */

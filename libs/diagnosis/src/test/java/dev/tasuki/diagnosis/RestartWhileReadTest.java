@@ -21,7 +21,7 @@ final class RestartWhileReadTest {
   private static final Read PREVIOUS = log(true);
   private static final List<LogEvent> FATAL = requireNonNull(RECORDED.logs().get(PREVIOUS.key()));
   private static final List<LogEvent> STARTING =
-      List.of(LogEvent.unparsed(RECORDED.at(), "starting v1"));
+      List.of(Recordings.unparsed(RECORDED.at(), "starting v1"));
 
   static List<List<LogEvent>> logsOfTheNewRun() {
     return List.of(STARTING, List.of());

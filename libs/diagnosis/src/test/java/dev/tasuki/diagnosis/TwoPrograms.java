@@ -32,7 +32,7 @@ final class TwoPrograms {
     logs("db", 0, "INFO started");
   }
 
-  private static String time(int second) {
+  static String time(int second) {
     return "'" + RELEASE.plusSeconds(second) + "'";
   }
 
@@ -74,7 +74,7 @@ final class TwoPrograms {
             line ->
                 lines
                     .computeIfAbsent(program, _ -> new ArrayList<>())
-                    .add(LogEvent.unparsed(RELEASE.plusSeconds(second), line)));
+                    .add(Recordings.unparsed(RELEASE.plusSeconds(second), line)));
     return this;
   }
 
@@ -98,6 +98,32 @@ final class TwoPrograms {
         """
             .formatted(program, time(NOW - 21), time(NOW - 20)));
     return set("Deployment/" + program, "/status", "{}").logs(program, NOW - 20, lastWords);
+  }
+
+  TwoPrograms unreadySince(String program, int second) {
+    return set(
+        "Pod/" + program,
+        "/status/conditions",
+        "[{'type':'Ready','status':'False','lastTransitionTime':%s}]".formatted(time(second)));
+  }
+
+  /** Moves the release of web, with the creation of its pod. */
+  TwoPrograms releasedAt(int second) {
+    return set("ReplicaSet/web-5bf", "/metadata/creationTimestamp", time(second))
+        .set("Pod/web", "/metadata/creationTimestamp", time(second))
+        .set("Deployment/web", "/status", "{}");
+  }
+
+  /** Its container runs since then, and has not passed this readiness probe. */
+  TwoPrograms starts(String program, int second, String probe) {
+    String pod = "Pod/" + program;
+    return unreadySince(program, second)
+        .set(pod, "/spec/containers/0/readinessProbe", probe)
+        .set(
+            pod,
+            "/status/containerStatuses",
+            "[{'name':'%s','state':{'running':{'startedAt':%s}}}]"
+                .formatted(program, time(second)));
   }
 
   TwoPrograms editsTheSecret(int second, String ownedFields) {
@@ -148,6 +174,14 @@ final class TwoPrograms {
         "[{'type':'Ready','status':'True','lastTransitionTime':%s}]".formatted(time(second + 3)));
   }
 
+  /** Gives web a second pod, which stays Ready and has the same log. */
+  TwoPrograms withASibling() {
+    snapshot =
+        Recordings.editing(
+            snapshot, "Pod/web", pod -> pod.withObject("/metadata").put("name", "twin"));
+    return this;
+  }
+
   /** Lets web call db through a silent proxy. */
   TwoPrograms withAProxy() {
     copy("db", "proxy", 0).web("env", "[{'name':'DB_HOST','value':'proxy'}]");
@@ -191,9 +225,12 @@ final class TwoPrograms {
 
   Snapshot snapshot() {
     Map<String, List<LogEvent>> logs = new HashMap<>(snapshot.logs());
+    logs.put(snapshot.asked().namespace() + "/Pod/twin/web/log", List.of());
     logs.replaceAll(
         (key, _) ->
-            lines.getOrDefault(key.contains("/Pod/web") ? "web" : "db", List.of()).stream()
+            lines
+                .getOrDefault(key.matches(".*/Pod/(web|twin).*") ? "web" : "db", List.of())
+                .stream()
                 .sorted(Comparator.comparing(LogEvent::at))
                 .toList());
     return new Snapshot(

@@ -137,7 +137,7 @@ final class WrittenCluster {
         (pod, line) ->
             logs.put(
                 "shop/Pod/" + pod + "/main/log",
-                Collections.nCopies(3, LogEvent.unparsed(NOW, line))));
+                Collections.nCopies(3, Recordings.unparsed(NOW, line))));
     Diagnose.Input asked = new Diagnose.Input("shop", of, Duration.ofHours(2));
     List<ApiObject> all = objects.values().stream().map(ApiObject::new).toList();
     List<String> answered =

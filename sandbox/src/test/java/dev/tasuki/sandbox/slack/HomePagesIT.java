@@ -93,6 +93,7 @@ final class HomePagesIT {
             "shop/Deployment/api",
             "35 % fail.",
             "api crashes.",
+            Optional.empty(),
             FixOffer.of(service.view),
             Optional.empty(),
             Optional.empty(),

@@ -284,6 +284,7 @@ public final class Views {
             "app",
             both("api crashes since revision 4."),
             IntStream.rangeClosed(1, 4).mapToObj(line -> both("log line " + line)).toList(),
+            Optional.of(both("It began with the failures.")),
             both("Roll back to revision 3."),
             "",
             "");

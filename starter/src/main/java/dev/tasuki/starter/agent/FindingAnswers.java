@@ -38,6 +38,7 @@ final class FindingAnswers {
       String harm,
       String cause,
       List<String> evidence,
+      String basis,
       List<String> route,
       List<Series> series,
       String advice,
@@ -61,6 +62,7 @@ final class FindingAnswers {
               ? Bounded.line(card.cause(), LONGEST_CAUSE)
               : "",
           lines(card.evidence()),
+          line(card.basis()),
           card.route().stream().map(FindingAnswers::line).toList(),
           view.results().finding().stream()
               .flatMap(it -> it.series().stream())
@@ -147,13 +149,19 @@ final class FindingAnswers {
               line(it.object()),
               line(it.harm()),
               line(it.cause()),
+              line(it.basis().orElse("")),
               it.fixes().stream().limit(MOST_LINES).map(Next::of).toList()));
     }
   }
 
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   record FailureTexts(
-      List<String> alerts, String object, String harm, String cause, List<Next> next) {}
+      List<String> alerts,
+      String object,
+      String harm,
+      String cause,
+      String basis,
+      List<Next> next) {}
 
   private static double rounded(double value) {
     return Double.isFinite(value) ? BigDecimal.valueOf(value).round(DIGITS).doubleValue() : value;

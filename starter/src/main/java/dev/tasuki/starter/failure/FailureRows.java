@@ -198,6 +198,7 @@ record FailureRows(
         card.map(FindingCard::object).filter(object -> !object.isEmpty()).orElse(shown.subject()),
         card.map(FindingCard::harm).filter(harm -> !harm.isEmpty()).or(() -> reported).orElse(""),
         card.map(FindingCard::causeInOneLine).or(() -> result(shown)).orElse(""),
+        card.map(FindingCard::basis).filter(basis -> !basis.isEmpty()),
         underWay ? List.of() : untried(shown, fixes),
         fix.filter(it -> !it.isSettled()).map(Listed::summary),
         card.filter(FindingCard::named)

@@ -2055,6 +2055,7 @@ components:
         fixRun: { $ref: "#/components/schemas/RunSummary" }
         headline: { type: string }
         alertCounts: { type: array, items: { $ref: "#/components/schemas/AlertCount" } }
+        basis: { type: string }
     FailureList:
       type: object
       properties:
@@ -2124,6 +2125,7 @@ components:
               fix: { $ref: "#/components/schemas/FindingText" }
               before: { type: string }
               after: { type: string }
+              basis: { $ref: "#/components/schemas/FindingText" }
         route: { type: array, items: { type: string } }
         changes:
           type: array

@@ -9,8 +9,10 @@ import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.policy.Policy;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunText;
 import dev.tasuki.runs.view.RunView;
@@ -34,8 +36,10 @@ import dev.tasuki.slack.run.RunMessage;
 import dev.tasuki.slack.run.Wait;
 import dev.tasuki.slack.run.WaitMessage;
 import dev.tasuki.starter.console.PageWords;
+import dev.tasuki.starter.console.Reading;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.form.FormValues;
+import dev.tasuki.starter.console.run.RunScreen;
 import dev.tasuki.testing.SampleRequest;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -216,6 +220,69 @@ final class AskedCardLayoutsTest {
                 assertThat(shown).as(name).contains(label, meaning).containsOnlyOnce(reason));
     forUsers(waitingFor("questions", REQUEST), language)
         .forEach((name, shown) -> assertThat(shown).as(name).doesNotContain(label));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"en, Basis, It began with the failures.", "ja, 裏付け, 障害と同時に始まりました。"})
+  void everyFrontEndSaysOnceWhyTheCauseIsBelieved(Locale language, String label, String basis) {
+    RunView run = diagnosed(REQUEST);
+    Map<String, String> shown = new TreeMap<>(forUsers(run, language));
+    shown.put("console", findingInConsole(run, language));
+    shown.put(
+        "Slack",
+        bare(Json.write(new ApprovalRequestMessage(language, SLACK).of(run, REQUEST).blocks())));
+    Object quoting =
+        new SampleRequest("gate-id", 1, "sha256:0", "Go? " + basis, "@sre", ASKED)
+            .with(OpenApproval.class, Map.of());
+
+    shown.forEach(
+        (name, text) -> assertThat(text).as(name).contains(label).containsOnlyOnce(bare(basis)));
+    assertThat(Json.write(ObservedAnswers.Run.of(run, false)))
+        .containsOnlyOnce("It began with the failures.");
+    assertThat(forUsers(diagnosed(quoting), language).get("terminal"))
+        .contains(bare(basis))
+        .doesNotContain(label);
+  }
+
+  private static RunView diagnosed(Object request) {
+    Map<String, Object> cause = new TreeMap<>(Map.of("kind", "crash", "object", "Deployment/api"));
+    List.of("namespace", "pod", "container", "before", "after").forEach(it -> cause.put(it, ""));
+    cause.put("summary", Map.of("en", "It crashes.", "ja", "クラッシュしています。"));
+    cause.put("basis", Map.of("en", "It began with the failures.", "ja", "障害と同時に始まりました。"));
+    cause.put("fix", Map.of("en", "", "ja", ""));
+    return waitingFor("questions", request)
+        .withFinding(
+            Optional.of(
+                Json.convert(Map.of("at", ASKED, "causes", List.of(cause)), RunFinding.class)));
+  }
+
+  private static String findingInConsole(RunView run, Locale language) {
+    FindingCard card = FindingCard.of(run, language).orElseThrow();
+    RunScreen screen =
+        new RunScreen(
+            run,
+            "",
+            Optional.empty(),
+            List.of(new RunScreen.Asked<>(REQUEST, List.of())),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            List.of(),
+            false,
+            false,
+            false,
+            Optional.of(card),
+            List.of(),
+            new Reading<>(Optional.empty(), Optional.empty()),
+            List.of(),
+            new Reading<>(Optional.empty(), Optional.empty()));
+    StringOutput page = new StringOutput();
+    TemplateEngine.createPrecompiled(ContentType.Html)
+        .render(
+            "run/card.jte", Map.of("visit", visit(language), "page", screen, "card", card), page);
+    return bare(page.toString().replaceAll("<[^>]*>", ""));
   }
 
   @Test
@@ -437,16 +504,19 @@ final class AskedCardLayoutsTest {
     return new WaitMessage(language, SLACK).details(run, Wait.of(run, Optional.empty()).getFirst());
   }
 
+  private static Visit visit(Locale language) {
+    return new Visit(
+        TARO,
+        new PageWords(language, ZoneOffset.UTC, ASKED),
+        "/console",
+        FormValues.NONE,
+        FormValues.NONE,
+        "",
+        Optional.empty());
+  }
+
   private static String console(RunView run, Locale language) {
-    Visit visit =
-        new Visit(
-            TARO,
-            new PageWords(language, ZoneOffset.UTC, ASKED),
-            "/console",
-            FormValues.NONE,
-            FormValues.NONE,
-            "",
-            Optional.empty());
+    Visit visit = visit(language);
     String waiting = run.open().forms().isEmpty() ? "held" : "form";
     StringOutput page = new StringOutput();
     TemplateEngine.createPrecompiled(ContentType.Html)

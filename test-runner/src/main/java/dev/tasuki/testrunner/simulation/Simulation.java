@@ -70,7 +70,8 @@ public final class Simulation {
         sent.parent(),
         sent.carried(),
         sent.tags(),
-        sent.altered());
+        sent.altered(),
+        sent.doubt());
   }
 
   public Optional<SimulatedRun> findOpen(String workflowId) {

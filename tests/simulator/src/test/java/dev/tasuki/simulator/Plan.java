@@ -31,6 +31,23 @@ final class Plan {
             - { assert: steps.all.ready, message: It is not calm. }
           """);
 
+  private static final SourceText DIAGNOSING_GUARD =
+      new SourceText(
+          "diagnosed.yaml",
+          """
+          guard: diagnosed
+          title: The namespace can be diagnosed
+          parameters:
+            namespace: { type: name, description: Its namespace }
+          steps:
+            - id: latest
+              action: kubernetes.diagnose
+              with: { namespace: "${params.namespace}" }
+              keep: { found: size(result.causes) }
+              on-failure: continue
+            - { assert: steps.latest.found.orValue(0) < 3, message: Too much fails. }
+          """);
+
   final ObjectNode files;
   final List<Started> started = new ArrayList<>();
   final List<String> errors;
@@ -40,7 +57,7 @@ final class Plan {
 
   Plan(ObjectNode files) {
     this.files = files;
-    List<SourceText> sources = new ArrayList<>(List.of(GUARD));
+    List<SourceText> sources = new ArrayList<>(List.of(GUARD, DIAGNOSING_GUARD));
     files
         .properties()
         .forEach(file -> sources.add(source(file.getKey(), (ObjectNode) file.getValue())));

@@ -1,5 +1,6 @@
 package dev.tasuki.simulator;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.values.json.Json;
@@ -55,6 +56,9 @@ final class RandomRunbooks {
       if (writer.chance(40)) {
         writer.runbook("second", 2);
       }
+      if (seed % 3 == 0) {
+        writer.addDiagnoses();
+      }
       Plan plan = new Plan(writer.files);
       if (plan.errors.isEmpty()) {
         return plan;
@@ -98,6 +102,40 @@ final class RandomRunbooks {
       steps(runbook.putArray("finally"), top.cleaning(Optional.empty()));
     }
     budget = left;
+  }
+
+  /** Lets runbooks diagnose in their first step, in their premise, and in the guards of changes. */
+  private void addDiagnoses() {
+    for (String id : List.of("first", "second", "child")) {
+      if (!(files.get(id) instanceof ObjectNode runbook)) {
+        continue;
+      }
+      if (chance(50)) {
+        ObjectNode why = runbook.withArray("steps").insertObject(0).put("id", "why");
+        why.put("action", "kubernetes.diagnose").put("on-failure", "continue");
+        why.putObject("with").put("namespace", namespace());
+        if (chance(30)) {
+          why.putObject("keep").put("pods", "result.available");
+        }
+      }
+      if (chance(15)) {
+        diagnoseIn(runbook.withArray("premise"));
+      }
+      for (JsonNode step : runbook.get("steps")) {
+        if (step.has("gate") && step.has("action") && chance(50)) {
+          diagnoseIn(step.withArray("guards"));
+        }
+      }
+    }
+  }
+
+  private void diagnoseIn(ArrayNode guards) {
+    guards.addObject().putObject("diagnosed").put("namespace", namespace());
+  }
+
+  private String namespace() {
+    List<String> doubtful = SimulatedDiagnoses.DOUBTFUL;
+    return chance(50) ? "confirmed" : doubtful.get(random.nextInt(doubtful.size()));
   }
 
   private void steps(ArrayNode list, Where where) {

@@ -45,6 +45,7 @@ final class Scene {
   final Engine engine;
   final Targets targets = new Targets(this);
   final Hosts hosts = new Hosts(this);
+  final SimulatedDiagnoses diagnoses = new SimulatedDiagnoses(this);
   final SimulatedWorker worker = new SimulatedWorker(this);
   final Responders responders = new Responders(this);
   final Statements statements = new Statements(this);

@@ -192,6 +192,7 @@ final class SimulatedStanding implements StandingRegistry, StandingSettings {
     Set<String> changed = changedHosts.computeIfAbsent(id, _ -> new HashSet<>());
     changed.add(request.host());
     return hosts.contains(request.host())
+        && !scene.diagnoses.doubt(request.step())
         && changed.size() <= mostObjects
         && request.site() <= 1
         && !request.value().equals(HoldAnswers.OTHER_VALUE)

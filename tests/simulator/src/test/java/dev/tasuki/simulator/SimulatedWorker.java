@@ -249,7 +249,8 @@ final class SimulatedWorker {
   }
 
   private ActionActivity start() {
-    List<ActionHandler<?, ?>> handlers = new ArrayList<>(List.of(new TaskHandler()));
+    List<ActionHandler<?, ?>> handlers =
+        new ArrayList<>(List.of(new TaskHandler(), scene.diagnoses));
     SimulatedActions.ALL
         .values()
         .forEach(action -> handlers.add(SimulatedHandlers.of(action, scene, site)));

@@ -137,6 +137,9 @@ final class DiagnosisText {
       line(1, Text.of("diagnose.cause.unrelated").in(language));
     }
     list(1, "diagnose.evidence", said(cause.evidence()));
+    if (!said(cause.basis()).isEmpty()) {
+      line(1, Text.of("diagnose.basis", said(cause.basis())).in(language));
+    }
     list(
         1,
         "diagnose.symptoms",

@@ -3,12 +3,15 @@ package dev.tasuki.worker.diagnosis;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.tasuki.activities.diagnosis.ClusterSurvey;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.fixes.TeamRow;
 import dev.tasuki.configuration.installation.DiagnoseRequest;
+import dev.tasuki.diagnosis.Diagnoser;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
@@ -24,6 +27,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -363,6 +368,21 @@ final class DiagnoseApplicationTest {
 
     assertThat(read(file, false).out())
         .containsSubsequence("Cause 1: ", "Its log says", "FATAL", "roll back");
+  }
+
+  @Test
+  void theBasisOfACauseFollowsItsEvidence() throws IOException {
+    Snapshot snapshot = new SnapshotFile(stored("release-crashes.broken"), Locale.ENGLISH).read();
+    ObjectNode found = Json.mapper().valueToTree(Diagnoser.of(snapshot));
+    found.withObject("/causes/0/basis").put("en", "It is new.").put("ja", "新しい事象です。");
+    Function<Locale, String> text =
+        language ->
+            new DiagnosisText(language, ZoneOffset.UTC, snapshot, new NoMetrics(Optional.empty()))
+                .write(Json.convert(found, Diagnose.Output.class), "a file", false);
+
+    assertThat(text.apply(Locale.ENGLISH))
+        .containsSubsequence("Evidence:", "FATAL", "Basis: It is new.\n", "roll back");
+    assertThat(text.apply(Locale.JAPANESE)).containsOnlyOnce("裏付け: 新しい事象です。\n");
   }
 
   private static Snapshot recorded(String namespace) {

@@ -3,6 +3,7 @@ package dev.tasuki.workflows.interpreter;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.attempts.Attempts;
+import dev.tasuki.workflows.interpreter.context.CauseDoubts;
 import dev.tasuki.workflows.interpreter.context.LeftOpenWarnings;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
@@ -139,7 +140,8 @@ final class RunEnd {
         StepBindings.byName(run.memory.outputs.orElse(null)),
         run.changes.owed(),
         run.step(run.tree.root()).result.altered(),
-        run.memory.caveat);
+        run.memory.caveat,
+        new CauseDoubts(run).about(run.tree.root()));
   }
 
   /** Keeps the {@code finish} remark with what the run adds, such as the count of failed reads. */

@@ -103,7 +103,8 @@ public final class ChildRuns {
         new TreeMap<>(outcome.outputs()),
         outcome.left(),
         outcome.altered().orElse(Alterations.NONE),
-        outcome.caveat());
+        outcome.caveat(),
+        outcome.doubt());
   }
 
   public static Event failed(RunOrder.StartChild order, RuntimeException failure) {

@@ -5,6 +5,7 @@ import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param carried of a run that goes on in a new execution: what it remembers
  * @param tags by what the run is found; absent where it has {@link RunAttributes} instead
  * @param altered of a child: the parts of its parameters that come from altered results
+ * @param doubt of a child: why its parent's diagnoses confirm no cause
  */
 public record RunInput(
     Signed<StartRecord> start,
@@ -25,11 +27,20 @@ public record RunInput(
     Optional<Lineage> parent,
     Optional<Carried> carried,
     Optional<RunTags> tags,
-    Optional<Alterations> altered) {
+    Optional<Alterations> altered,
+    Optional<Text> doubt) {
   /** A run that no other one runs. */
   public RunInput(
       Signed<StartRecord> start, PinnedRunbook runbook, boolean announce, Optional<RunTags> tags) {
-    this(start, runbook, announce, Optional.empty(), Optional.empty(), tags, Optional.empty());
+    this(
+        start,
+        runbook,
+        announce,
+        Optional.empty(),
+        Optional.empty(),
+        tags,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** The input of the child that an order starts. */
@@ -45,19 +56,22 @@ public record RunInput(
         parent,
         Optional.empty(),
         tags,
-        order.alteredParameters().ifAny());
+        order.alteredParameters().ifAny(),
+        order.doubt());
   }
 
   /** The same run, in its next execution. */
   public RunInput goingOn(Carried with) {
-    return new RunInput(start, runbook, announce, parent, Optional.of(with), tags, altered);
+    return new RunInput(start, runbook, announce, parent, Optional.of(with), tags, altered, doubt);
   }
 
   /** What the run remembers when this execution begins. */
   public RunMemory memory() {
-    return carried
-        .map(Carried::unpacked)
-        .or(() -> altered.map(RunMemory::withAlteredParameters))
-        .orElseGet(RunMemory::new);
+    if (carried.isPresent()) {
+      return carried.get().unpacked();
+    }
+    RunMemory memory = altered.map(RunMemory::withAlteredParameters).orElseGet(RunMemory::new);
+    doubt.ifPresent(memory::inheritDoubt);
+    return memory;
   }
 }

@@ -20,6 +20,7 @@ import java.util.TreeMap;
  * @param left paths of the changes that could be taken back and were not
  * @param altered the parts of the outputs that come from altered results
  * @param caveat see {@link RunState#shown}
+ * @param doubt as in {@link RunOrder.Finish}
  * @param packedView the last view of a run with a long loop, which would take long to replay
  * @param packedObjects the names of its hosts and objects, so that a search need not replay it
  */
@@ -31,6 +32,7 @@ public record RunOutcome(
     @Beside Text messageText,
     Optional<Alterations> altered,
     Optional<String> caveat,
+    Optional<Text> doubt,
     Optional<String> packedView,
     Optional<String> packedObjects) {
   /** A longer one would make the end of a run wait for the payload store. */
@@ -55,6 +57,7 @@ public record RunOutcome(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -67,6 +70,7 @@ public record RunOutcome(
         finish.message(),
         finish.alteredOutputs().ifAny(),
         finish.caveat(),
+        finish.doubt(),
         Optional.empty(),
         Optional.empty());
   }
@@ -86,6 +90,7 @@ public record RunOutcome(
             messageText,
             altered,
             caveat,
+            doubt,
             Optional.of(packed),
             packedObjects);
   }
@@ -95,7 +100,7 @@ public record RunOutcome(
         Optional.of(PackedJson.pack(PackedJson.json(names)))
             .filter(it -> it.length() <= LONGEST_OBJECTS);
     return new RunOutcome(
-        outcome, message, outputs, left, messageText, altered, caveat, packedView, packed);
+        outcome, message, outputs, left, messageText, altered, caveat, doubt, packedView, packed);
   }
 
   /** The names of the run's hosts and objects, if it has left them. */

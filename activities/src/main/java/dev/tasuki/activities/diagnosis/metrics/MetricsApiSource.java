@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -65,7 +66,8 @@ record MetricsApiSource(KubernetesClient client) implements MetricSource {
                     0,
                     List.of(now.getEpochSecond()),
                     List.of(
-                        ApiFields.quantity(container.path("usage").path(signal.word()).asText()))));
+                        ApiFields.quantity(container.path("usage").path(signal.word()).asText())),
+                    Map.of()));
           }
         }
       }

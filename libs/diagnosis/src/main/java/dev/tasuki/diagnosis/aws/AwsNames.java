@@ -3,6 +3,7 @@ package dev.tasuki.diagnosis.aws;
 import dev.tasuki.catalogue.kubernetes.diagnosis.AwsResource;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -79,12 +80,12 @@ final class AwsNames {
                     .map(
                         match ->
                             new AwsResource(
-                                form.type(),
-                                match.group("id"),
-                                match.namedGroups().containsKey("region")
-                                    ? Objects.requireNonNullElse(match.group("region"), "")
-                                    : "",
-                                usedBy,
-                                error)));
+                                form.type(), match.group("id"), region(match), usedBy, error)));
+  }
+
+  private static String region(MatchResult match) {
+    return match.namedGroups().containsKey("region")
+        ? Objects.requireNonNullElse(match.group("region"), "")
+        : "";
   }
 }

@@ -39,19 +39,16 @@ public final class AwsResources {
   public static List<AwsResource> of(Situation situation) {
     AwsResources resources = new AwsResources(situation);
     situation.path().forEach(resources::usedBy);
+    String asked = situation.cluster().snapshot().asked().of();
     Stream.concat(
             situation.subject().services().stream(),
-            situation.cluster().find(situation.namespace(), resources.asked()).stream())
+            situation.cluster().find(situation.namespace(), asked).stream())
         .forEach(
             entry -> resources.add(entry.at("/status/loadBalancer").toString(), entry.id(), ""));
     return resources.found.values().stream()
         .sorted(Comparator.comparing(one -> one.error().isEmpty()))
         .limit(MOST)
         .toList();
-  }
-
-  private String asked() {
-    return cluster.snapshot().asked().of();
   }
 
   private void usedBy(Workload workload) {
@@ -92,12 +89,8 @@ public final class AwsResources {
           .filter(event -> event.is("FailedAttachVolume") || event.is("FailedMount"))
           .forEach(event -> add(event.message(), user, event.message()));
     }
-    pod.resource().at("/spec/volumes").findValuesAsText("claimName").stream()
-        .flatMap(
-            name ->
-                cluster.find("PersistentVolumeClaim", pod.resource().namespace(), name).stream())
-        .flatMap(
-            claim -> cluster.find("PersistentVolume", "", claim.text("/spec/volumeName")).stream())
+    cluster
+        .volumes(pod.resource())
         .forEach(volume -> add(volume.text("/spec/csi/volumeHandle"), user, ""));
   }
 

@@ -150,19 +150,13 @@ public final class AwsRules {
   }
 
   private static Entry entry(HealthEvent event) {
-    return event.named()
-        ? new Entry(
-            event.resource(),
-            event.since(),
-            0,
-            Text.of("aws-side.event", event.code(), event.resource().id(), time(event.since())),
-            Text.of("aws-side.event.advice"))
-        : new Entry(
-            event.resource(),
-            event.since(),
-            3,
-            Text.of("aws-side.issue", event.code(), time(event.since())),
-            Text.of("aws-side.event.advice"));
+    String since = time(event.since());
+    Text text =
+        event.named()
+            ? Text.of("aws-side.event", event.code(), event.resource().id(), since)
+            : Text.of("aws-side.issue", event.code(), since);
+    int rank = event.named() ? 0 : 3;
+    return new Entry(event.resource(), event.since(), rank, text, Text.of("aws-side.event.advice"));
   }
 
   /** A rise, or storage that will be used up within hours. CloudWatch is some minutes behind. */
@@ -174,36 +168,27 @@ public final class AwsRules {
     if (series.signal() == Signal.VOLUME_FREE) {
       return Trend.in(series, series.end())
           .filter(trend -> trend.perSecond() < 0 && trend.timeTo(0).compareTo(SOON) < 0)
-          .map(
-              trend ->
-                  new Entry(
-                      measured.resource(),
-                      trend.since(),
-                      2,
-                      Text.of(
-                          "aws-side.falls",
-                          series.part(),
-                          series.object(),
-                          series.shown(series.last()),
-                          Situation.rounded(trend.timeTo(0))),
-                      Text.of("aws-side.falls.advice")));
+          .map(trend -> entry(measured.resource(), trend));
     }
     return Rise.in(series, series.end())
         .filter(rise -> !rise.over())
-        .map(
-            rise ->
-                new Entry(
-                    measured.resource(),
-                    rise.since(),
-                    2,
-                    Text.of(
-                        "aws-side.rose",
-                        series.part(),
-                        series.object(),
-                        series.shown(rise.usual()),
-                        series.shown(rise.level()),
-                        time(rise.since())),
-                    Text.of("aws-side.rose.advice")));
+        .map(rise -> entry(measured.resource(), rise));
+  }
+
+  private static Entry entry(AwsResource resource, Trend trend) {
+    Series series = trend.series();
+    String left = Situation.rounded(trend.timeTo(0));
+    Text text = Text.of("aws-side.falls", series.part(), series.object(), series.shownLast(), left);
+    return new Entry(resource, trend.since(), 2, text, Text.of("aws-side.falls.advice"));
+  }
+
+  private static Entry entry(AwsResource resource, Rise rise) {
+    Series series = rise.series();
+    String usual = series.shown(rise.usual());
+    String level = series.shown(rise.level());
+    Text text =
+        Text.of("aws-side.rose", series.part(), series.object(), usual, level, time(rise.since()));
+    return new Entry(resource, rise.since(), 2, text, Text.of("aws-side.rose.advice"));
   }
 
   private static String time(Instant at) {

@@ -1,5 +1,6 @@
 package dev.tasuki.diagnosis.capacity;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseCapacity;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseCapacity.Action;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseCapacity.Kind;
@@ -10,6 +11,7 @@ import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -114,48 +116,33 @@ public record CapacityRules(ClusterObjects cluster, DiagnoseCapacity.Input asked
   private Stream<Shortage> podsWait() {
     return waiting(cluster)
         .min(Comparator.comparing(pod -> pod.resource().created()))
-        .map(
-            pod -> {
-              // What an autoscaler says of the pod is more to the point than what the scheduler
-              // says.
-              String why =
-                  cluster
-                      .warnings()
-                      .filter(
-                          event ->
-                              event.about().equals(pod.name())
-                                  && event.message().startsWith("Failed to schedule pod"))
-                      .map(ApiEvent::message)
-                      .findFirst()
-                      .orElseGet(
-                          () ->
-                              pod.resource()
-                                  .condition("PodScheduled", "False")
-                                  .orElseThrow()
-                                  .path("message")
-                                  .asText());
-              Text text =
-                  Text.of(
-                      "capacity.pods-wait",
-                      waiting(cluster).count(),
-                      name(pod),
-                      Shortage.quoted(why));
-              Remedy nodes =
-                  Amounts.RESOURCES.stream()
-                      .filter(resource -> why.contains("Insufficient " + resource))
-                      .flatMap(resource -> overcommit(resource).stream())
-                      .map(Shortage::fix)
-                      .filter(fix -> fix.action() == Action.ADD_NODES)
-                      .findFirst()
-                      .orElse(diagnose(pod));
-              return new Shortage(
-                  Kind.PODS_WAIT,
-                  nodes.action() == Action.ADD_NODES ? nodes.name() : "Pod/" + pod.name(),
-                  text,
-                  Text.EMPTY,
-                  nodes);
-            })
+        .map(this::podsWait)
         .stream();
+  }
+
+  private Shortage podsWait(Pod oldest) {
+    JsonNode condition = oldest.resource().condition("PodScheduled", "False").orElseThrow();
+    // What an autoscaler says of the pod is more to the point than what the scheduler says.
+    String why =
+        cluster
+            .warnings()
+            .filter(event -> event.about().equals(oldest.name()))
+            .map(ApiEvent::message)
+            .filter(message -> message.startsWith("Failed to schedule pod"))
+            .findFirst()
+            .orElse(condition.path("message").asText());
+    Text text =
+        Text.of("capacity.pods-wait", waiting(cluster).count(), name(oldest), Shortage.quoted(why));
+    Remedy nodes =
+        Amounts.RESOURCES.stream()
+            .filter(resource -> why.contains("Insufficient " + resource))
+            .flatMap(resource -> overcommit(resource).stream())
+            .map(Shortage::fix)
+            .filter(fix -> fix.action() == Action.ADD_NODES)
+            .findFirst()
+            .orElse(diagnose(oldest));
+    String object = nodes.action() == Action.ADD_NODES ? nodes.name() : "Pod/" + oldest.name();
+    return new Shortage(Kind.PODS_WAIT, object, text, Text.EMPTY, nodes);
   }
 
   private Optional<Shortage> overcommit(String resource) {
@@ -197,36 +184,27 @@ public record CapacityRules(ClusterObjects cluster, DiagnoseCapacity.Input asked
    * without taints.
    */
   private Remedy moreNodes(String resource, double missing) {
-    return cluster
-        .openNodes()
-        .filter(
-            node ->
-                asked.pool().isEmpty()
-                    ? node.labels().containsKey(GROUP) && node.list("/spec/taints").isEmpty()
-                    : asked.pool().equals(node.labels().get(GROUP)))
-        .collect(
-            Collectors.groupingBy(
-                node -> node.labels().getOrDefault(GROUP, ""), TreeMap::new, Collectors.toList()))
-        .entrySet()
-        .stream()
-        .max(Comparator.comparingInt(group -> group.getValue().size()))
-        .map(
-            group -> {
-              int size = group.getValue().size();
-              double needed =
-                  size
-                      + Math.ceil(
-                          missing / Amounts.allocatable(group.getValue().getFirst(), resource));
-              long after = (long) Math.min(needed, (double) Amounts.raised(size, asked.percent()));
-              return new Remedy(
-                  Action.ADD_NODES,
-                  "",
-                  group.getKey(),
-                  "",
-                  String.valueOf(size),
-                  String.valueOf(after));
-            })
-        .orElse(Remedy.MANUAL);
+    Map<String, List<ApiObject>> groups = new TreeMap<>();
+    for (ApiObject node : cluster.openNodes().toList()) {
+      String group = node.labels().get(GROUP);
+      if (group != null
+          && (asked.pool().isEmpty()
+              ? node.list("/spec/taints").isEmpty()
+              : asked.pool().equals(group))) {
+        groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(node);
+      }
+    }
+    if (groups.isEmpty()) {
+      return Remedy.MANUAL;
+    }
+    Map.Entry<String, List<ApiObject>> largest =
+        Collections.max(groups.entrySet(), Comparator.comparingInt(one -> one.getValue().size()));
+    int size = largest.getValue().size();
+    double ofOneNode = Amounts.allocatable(largest.getValue().getFirst(), resource);
+    double needed = size + Math.ceil(missing / ofOneNode);
+    long after = (long) Math.min(needed, (double) Amounts.raised(size, asked.percent()));
+    return new Remedy(
+        Action.ADD_NODES, "", largest.getKey(), "", String.valueOf(size), String.valueOf(after));
   }
 
   private Optional<Shortage> quotas(String resource) {

@@ -60,29 +60,22 @@ record ClusterAutoscalerRules(ClusterObjects cluster, DiagnoseCapacity.Input ask
       return Optional.empty();
     }
     String raised = String.valueOf(Amounts.raised((double) most, asked.percent()));
+    if (managed.isEmpty()) {
+      return Optional.of(
+          new Shortage(
+              Kind.GROUP_MAXIMUM,
+              name,
+              Text.of("capacity.own-group-maximum", name, size, most),
+              Text.of("capacity.own-group-maximum-advice", name, raised)));
+    }
+    String group = managed.get();
     return Optional.of(
-        managed
-            .map(
-                group ->
-                    new Shortage(
-                        Kind.GROUP_MAXIMUM,
-                        group,
-                        Text.of("capacity.group-maximum", group, size, most),
-                        Text.of("capacity.group-maximum-advice"),
-                        new Remedy(
-                            Action.RAISE_GROUP_MAXIMUM,
-                            "",
-                            group,
-                            "",
-                            String.valueOf(most),
-                            raised)))
-            .orElseGet(
-                () ->
-                    new Shortage(
-                        Kind.GROUP_MAXIMUM,
-                        name,
-                        Text.of("capacity.own-group-maximum", name, size, most),
-                        Text.of("capacity.own-group-maximum-advice", name, raised))));
+        new Shortage(
+            Kind.GROUP_MAXIMUM,
+            group,
+            Text.of("capacity.group-maximum", group, size, most),
+            Text.of("capacity.group-maximum-advice"),
+            new Remedy(Action.RAISE_GROUP_MAXIMUM, "", group, "", String.valueOf(most), raised)));
   }
 
   private static long number(String status, String field) {

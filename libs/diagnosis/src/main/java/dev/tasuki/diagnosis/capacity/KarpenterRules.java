@@ -52,7 +52,7 @@ record KarpenterRules(ClusterObjects cluster, DiagnoseCapacity.Input asked) {
             condition ->
                 new Shortage(
                     Kind.POOL_NOT_READY,
-                    "NodePool/" + pool.name(),
+                    pool.id(),
                     Text.of("capacity.pool-not-ready", pool.name(), said(condition)),
                     Text.of(
                         "capacity.pool-not-ready-advice",
@@ -62,24 +62,10 @@ record KarpenterRules(ClusterObjects cluster, DiagnoseCapacity.Input asked) {
 
   private Optional<Shortage> stuck(ApiObject claim) {
     if (claim.deleted().isPresent()) {
-      String node = claim.text("/status/nodeName");
-      Text why =
-          cluster
-              .warnings()
-              .filter(event -> event.about().equals(node) || event.about().equals(claim.name()))
-              .findFirst()
-              .map(event -> Text.literal(Shortage.quoted(event.message())))
-              .orElse(Text.of("capacity.no-event"));
       return claim
           .deleted()
           .filter(at -> cluster.older(at, TO_TERMINATE))
-          .map(
-              _ ->
-                  new Shortage(
-                      Kind.TERMINATION_STUCK,
-                      "NodeClaim/" + claim.name(),
-                      Text.of("capacity.terminating", claim.name(), node, why),
-                      Text.of("capacity.terminating-advice")));
+          .map(_ -> terminating(claim));
     }
     if (claim.condition("Launched", "True").isEmpty()) {
       return unmet(claim, "Launched")
@@ -88,7 +74,7 @@ record KarpenterRules(ClusterObjects cluster, DiagnoseCapacity.Input asked) {
               condition ->
                   new Shortage(
                       Kind.LAUNCH_FAILS,
-                      "NodeClaim/" + claim.name(),
+                      claim.id(),
                       Text.of("capacity.launch-fails", claim.name(), said(condition)),
                       Text.of("capacity.launch-fails-advice")));
     }
@@ -99,11 +85,25 @@ record KarpenterRules(ClusterObjects cluster, DiagnoseCapacity.Input asked) {
             condition ->
                 new Shortage(
                     Kind.NODES_DO_NOT_JOIN,
-                    "NodeClaim/" + claim.name(),
+                    claim.id(),
                     Text.of("capacity.not-joined", claim.name(), said(condition)),
                     Text.of(
                         "capacity.not-joined-advice",
                         claim.text("/status/providerID").replaceFirst(".*/", ""))));
+  }
+
+  private Shortage terminating(ApiObject claim) {
+    String node = claim.text("/status/nodeName");
+    Text why =
+        cluster
+            .warnings()
+            .filter(event -> event.about().equals(node) || event.about().equals(claim.name()))
+            .findFirst()
+            .map(event -> Text.literal(Shortage.quoted(event.message())))
+            .orElse(Text.of("capacity.no-event"));
+    Text summary = Text.of("capacity.terminating", claim.name(), node, why);
+    return new Shortage(
+        Kind.TERMINATION_STUCK, claim.id(), summary, Text.of("capacity.terminating-advice"));
   }
 
   private record Limit(ApiObject pool, String resource) {
@@ -153,7 +153,7 @@ record KarpenterRules(ClusterObjects cluster, DiagnoseCapacity.Input asked) {
             : String.valueOf(Amounts.raised(limit.most(), asked.percent()));
     return new Shortage(
         Kind.POOL_LIMIT,
-        "NodePool/" + limit.pool().name(),
+        limit.pool().id(),
         Text.of(
             "capacity.pool-limit",
             limit.pool().name(),

@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.FindingDetails;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.values.message.Text;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -101,14 +102,7 @@ public record NodeLoadRules(ClusterObjects cluster, ApiObject node, DiagnoseNode
         cluster
             .openNodes()
             .filter(other -> !other.equals(node) && tolerable(other))
-            .anyMatch(
-                other ->
-                    used(other, resource)
-                        .filter(
-                            used ->
-                                (used + use.used()) * 100
-                                    < Amounts.allocatable(other, resource) * asked.high())
-                        .isPresent());
+            .anyMatch(other -> hasRoom(other, resource, use.used()));
     if (!movable || !room) {
       return caused(
           Kind.WORKLOAD,
@@ -126,6 +120,12 @@ public record NodeLoadRules(ClusterObjects cluster, ApiObject node, DiagnoseNode
         node.name(), Kind.WORKLOAD, found.finding(), pod.namespace(), deployment, found.details());
   }
 
+  private boolean hasRoom(ApiObject other, String resource, double more) {
+    return used(other, resource)
+        .filter(used -> (used + more) * 100 < Amounts.allocatable(other, resource) * asked.high())
+        .isPresent();
+  }
+
   /** It has no taint that this node lacks. */
   private boolean tolerable(ApiObject other) {
     return node.list("/spec/taints").containsAll(other.list("/spec/taints"));
@@ -137,24 +137,22 @@ public record NodeLoadRules(ClusterObjects cluster, ApiObject node, DiagnoseNode
 
   /** Of the pods that have metrics, the largest first. */
   private List<Use> uses(String resource) {
-    return pods()
-        .flatMap(
-            pod ->
-                cluster
-                    .all("PodMetrics")
-                    .filter(
-                        one ->
-                            one.name().equals(pod.name())
-                                && one.namespace().equals(pod.resource().namespace()))
-                    .map(
-                        one ->
-                            one.list("/containers").stream()
-                                .mapToDouble(
-                                    container -> Amounts.of(container.path("usage"), resource))
-                                .sum())
-                    .map(used -> new Use(pod, used, pod.requested(resource))))
-        .sorted(Comparator.comparingDouble(Use::used).reversed())
-        .toList();
+    List<Use> uses = new ArrayList<>();
+    for (Pod pod : pods().toList()) {
+      cluster
+          .all("PodMetrics")
+          .filter(one -> one.name().equals(pod.name()))
+          .filter(one -> one.namespace().equals(pod.resource().namespace()))
+          .forEach(one -> uses.add(new Use(pod, total(one, resource), pod.requested(resource))));
+    }
+    uses.sort(Comparator.comparingDouble(Use::used).reversed());
+    return uses;
+  }
+
+  private static double total(ApiObject podMetrics, String resource) {
+    return podMetrics.list("/containers").stream()
+        .mapToDouble(container -> Amounts.of(container.path("usage"), resource))
+        .sum();
   }
 
   private static Text top(List<Use> uses, String resource) {

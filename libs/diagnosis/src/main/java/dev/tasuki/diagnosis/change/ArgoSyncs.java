@@ -6,9 +6,10 @@ import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Read;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -24,16 +25,13 @@ public final class ArgoSyncs {
   public static Optional<Read.One> application(ApiObject object) {
     JsonNode by = object.json().path(ApiObject.MANAGED_BY);
     String namespace = by.path("namespace").asText();
-    return Optional.of(
-            new Read.One(
-                "Application",
-                namespace.isEmpty() ? USUAL_NAMESPACE : namespace,
-                by.path("name").asText()))
-        .filter(
-            read ->
-                by.path("tool").asText().equals("argocd")
-                    && read.namespace().matches("[a-z0-9][-a-z0-9]{0,62}")
-                    && read.name().matches("[a-z0-9][-a-z0-9.]{0,252}"));
+    String home = namespace.isEmpty() ? USUAL_NAMESPACE : namespace;
+    String name = by.path("name").asText();
+    boolean valid =
+        home.matches("[a-z0-9][-a-z0-9]{0,62}") && name.matches("[a-z0-9][-a-z0-9.]{0,252}");
+    return valid && by.path("tool").asText().equals("argocd")
+        ? Optional.of(new Read.One("Application", home, name))
+        : Optional.empty();
   }
 
   /** The syncs of the Applications that manage these objects. */
@@ -46,18 +44,15 @@ public final class ArgoSyncs {
   }
 
   private static Stream<Change> of(ApiObject application) {
-    List<JsonNode> history = application.list("/status/history");
-    return IntStream.range(0, history.size())
-        .mapToObj(
-            i ->
-                Timeline.with(
-                    application,
-                    ApiFields.time(history.get(i).path("deployedAt")),
-                    history.get(i).at("/initiatedBy/username").asText("argocd"),
-                    new Difference(
-                        "revision",
-                        i == 0 ? "" : revision(history.get(i - 1)),
-                        revision(history.get(i)))));
+    List<Change> syncs = new ArrayList<>();
+    String before = "";
+    for (JsonNode sync : application.list("/status/history")) {
+      Instant at = ApiFields.time(sync.path("deployedAt"));
+      String by = sync.at("/initiatedBy/username").asText("argocd");
+      syncs.add(new Difference("revision", before, revision(sync)).asChange(application, at, by));
+      before = revision(sync);
+    }
+    return syncs.stream();
   }
 
   /** Returns the revision of each source, with commit hashes abbreviated as in Git. */

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public final class ChangedWords {
   private static final int MOST = 40;
   private static final Pattern SETTING =
-      Pattern.compile("(?:data|.*\\.env)\\.(.*?)(?:\\.valueFrom\\..*)?");
+      Pattern.compile("(?:data|env|.*\\.env)\\.(.*?)(?:\\.valueFrom\\..*)?");
   private static final Pattern BETWEEN = Pattern.compile("\\(hidden [0-9]+\\)|[\\s\"'=,;|&()]+");
 
   /** Programs put these into every line, so they say nothing about one error. */

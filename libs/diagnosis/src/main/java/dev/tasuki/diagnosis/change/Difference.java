@@ -4,9 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -41,12 +44,13 @@ public record Difference(String path, String before, String after) {
         .map(
             path ->
                 new Difference(path, before.getOrDefault(path, ""), after.getOrDefault(path, "")))
-        .filter(one -> !one.before.equals(one.after))
-        .filter(
-            one ->
-                !((one.before.isEmpty() || one.after.isEmpty())
-                    && DEFAULTED.matcher(one.path + "=" + one.before + one.after).matches()))
+        .filter(one -> !one.before.equals(one.after) && !one.isOfADefault())
         .toList();
+  }
+
+  private boolean isOfADefault() {
+    return (before.isEmpty() || after.isEmpty())
+        && DEFAULTED.matcher(path + "=" + before + after).matches();
   }
 
   private static void leaves(String path, JsonNode node, Map<String, String> into) {
@@ -79,6 +83,17 @@ public record Difference(String path, String before, String after) {
     return entry instanceof ObjectNode named && named.size() > 1
         ? named.deepCopy().without("name")
         : entry;
+  }
+
+  Change asChange(ApiObject object, Instant at, String by) {
+    return new Change(
+        at,
+        object.namespace(),
+        object.id(),
+        ShortText.of(by, 128),
+        ShortText.of(path, 200),
+        ShortText.of(before, 200),
+        ShortText.of(after, 200));
   }
 
   public Text text() {

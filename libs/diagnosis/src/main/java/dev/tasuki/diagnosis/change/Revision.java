@@ -85,6 +85,16 @@ public record Revision(ApiObject resource, long number, JsonNode template, List<
     return released;
   }
 
+  /**
+   * It has been rolled out more than once. Only its number is ever written to a ControllerRevision.
+   */
+  boolean isReused() {
+    return resource.is("ReplicaSet")
+        ? ApiFields.map(resource.at("/metadata/annotations")).keySet().stream()
+            .anyMatch(key -> key.endsWith("/revision-history"))
+        : resource.written().isAfter(resource.created());
+  }
+
   boolean serves() {
     return pods.stream().anyMatch(pod -> pod.live() && pod.ready() && pod.worst().restarts() < 2);
   }

@@ -1,5 +1,7 @@
 package dev.tasuki.diagnosis.change;
 
+import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import java.time.Instant;
@@ -52,6 +54,31 @@ public record RevisionHistory(List<Revision> all) {
         .map(one -> one.resource().created())
         .min(Comparator.naturalOrder())
         .orElse(revision.resource().created());
+  }
+
+  /**
+   * When the present release was last rolled out. Kubernetes reuses the object of a template that
+   * it has had before, and then records only times that may be later. The earliest of them counts.
+   */
+  Instant lastRolledOut(ApiObject workload) {
+    int first = all.size() - 1;
+    while (first > 0 && all.get(first - 1).template().equals(all.getLast().template())) {
+      first--;
+    }
+    Revision revision = all.get(first);
+    Instant created = revision.resource().created();
+    Instant left = first == 0 ? created : all.get(first - 1).resource().created();
+    if (first == 0 || (!revision.isReused() && !created.isBefore(left))) {
+      return created;
+    }
+    return Stream.of(
+            Writes.edit(workload, "spec.template").map(Change::at).stream(),
+            revision.pods().stream().map(pod -> pod.resource().created()),
+            Stream.of(revision.resource().written()))
+        .flatMap(some -> some)
+        .filter(time -> time.isAfter(left) && time.isAfter(created.plusSeconds(5)))
+        .min(Comparator.naturalOrder())
+        .orElse(created);
   }
 
   /**

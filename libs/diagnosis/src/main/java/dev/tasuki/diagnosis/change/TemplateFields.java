@@ -97,6 +97,11 @@ public final class TemplateFields {
     return new TemplateFields(path -> String.join(".", path).endsWith("resources." + end));
   }
 
+  /** They are few enough for a change of one to say something about a failure. */
+  public boolean areSpecific() {
+    return !List.of(ANY, SPEC, WIRING).contains(this);
+  }
+
   boolean include(Difference difference) {
     return includes.test(List.of(difference.path().split("\\.", -1)));
   }

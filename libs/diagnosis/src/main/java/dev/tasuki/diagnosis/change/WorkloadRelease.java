@@ -5,6 +5,7 @@ import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.PodNames;
 import dev.tasuki.diagnosis.snapshot.Workload;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -13,29 +14,46 @@ import java.util.function.Predicate;
 /**
  * The present release of a workload, compared with the last one that is not known to fail.
  *
- * @param at when its template was first rolled out
+ * @param at when its template was last rolled out
+ * @param again its template had been rolled out before
  * @param pods those that have its template
  */
 public record WorkloadRelease(
-    long revision, Instant at, List<Pod> pods, Revision previous, List<Difference> differences) {
+    long revision,
+    Instant at,
+    boolean again,
+    List<Pod> pods,
+    Revision previous,
+    List<Difference> differences) {
+  /** A revision that was taken back sooner than this has probably failed. */
+  private static final Duration PROVEN = Duration.ofMinutes(10);
+
   public WorkloadRelease {
     pods = List.copyOf(pods);
     differences = List.copyOf(differences);
   }
 
-  /** Absent if the workload has had only one release, or its last change was a rollback. */
+  /** Absent if the workload has had only one release, or has none that worked to return to. */
   public static Optional<WorkloadRelease> of(Cluster cluster, Workload workload) {
     RevisionHistory history = RevisionHistory.of(cluster, workload);
     if (history.all().isEmpty()) {
       return Optional.empty();
     }
     Revision present = history.all().getLast();
-    Instant at = history.firstRolledOut(present);
+    Instant first = history.firstRolledOut(present);
+    Instant at = history.lastRolledOut(workload.resource());
     List<Pod> pods =
         history.sameRelease(present).stream().flatMap(one -> one.pods().stream()).toList();
-    // One that is younger than the present template is what a rollback has left behind.
+    boolean byTasuki =
+        Writes.edit(workload.resource(), "spec.template")
+            .filter(edit -> edit.by().equals(Writes.TASUKI))
+            .isPresent();
+    // One that is younger than the present template may be what a rollback has left behind.
     Predicate<Revision> hasFailed =
-        one -> one.resource().created().isAfter(at) || failed(cluster, one);
+        one ->
+            (one.resource().created().isAfter(first)
+                    && (byTasuki || one.resource().created().plus(PROVEN).isAfter(at)))
+                || failed(cluster, one);
     return history
         .lastWorking(
             present,
@@ -47,6 +65,7 @@ public record WorkloadRelease(
                 new WorkloadRelease(
                     present.number(),
                     at,
+                    at.isAfter(first),
                     pods,
                     previous,
                     Difference.between(previous.template(), present.template())));
@@ -73,6 +92,11 @@ public record WorkloadRelease(
                 event.message().startsWith("Stopping container")
                     && event.resource().text(container).equals(backOff.resource().text(container))
                     && event.at().isAfter(backOff.at().plusSeconds(45)));
+  }
+
+  /** It is not new, and nobody has gone back from it to the earlier revision before. */
+  public boolean mayBeARollback() {
+    return again && !previous.isReused();
   }
 
   /** Pods of the earlier revision are Ready at this moment. */

@@ -5,7 +5,6 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
-import dev.tasuki.values.message.ShortText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -79,14 +78,13 @@ public final class Writes {
   private static Optional<Change> removal(Cluster cluster, ApiObject object) {
     Instant known = object.written().plusSeconds(2);
     long version = object.number("/metadata/resourceVersion");
-    return Optional.of(
-            ApiFields.latest(
-                Stream.of("Pod", "ReplicaSet", "EndpointSlice")
-                    .flatMap(kind -> cluster.all(kind, object.namespace()))
-                    .filter(other -> other.written().isAfter(known))
-                    .filter(other -> other.number("/metadata/resourceVersion") < version)
-                    .map(ApiObject::written)))
-        .filter(at -> at.isAfter(known) && !object.list("/metadata/managedFields").isEmpty())
+    return Stream.of("Pod", "ReplicaSet", "EndpointSlice")
+        .flatMap(kind -> cluster.all(kind, object.namespace()))
+        .filter(other -> other.written().isAfter(known))
+        .filter(other -> other.number("/metadata/resourceVersion") < version)
+        .map(ApiObject::written)
+        .max(Comparator.naturalOrder())
+        .filter(_ -> !object.list("/metadata/managedFields").isEmpty())
         .map(at -> change(object, at, "", ""));
   }
 
@@ -95,25 +93,20 @@ public final class Writes {
    * only an event.
    */
   public static Optional<Change> scaling(Cluster cluster, ApiObject workload) {
-    return edit(workload, "spec.replicas")
-        .or(
-            () ->
-                workload.list("/metadata/managedFields").stream()
-                    .filter(entry -> entry.path("subresource").asText().equals("scale"))
-                    .findFirst()
-                    .flatMap(
-                        entry ->
-                            cluster
-                                .events(workload)
-                                .filter(event -> event.is("ScalingReplicaSet"))
-                                .findFirst()
-                                .map(
-                                    event ->
-                                        change(
-                                            workload,
-                                            event.at(),
-                                            entry.path("manager").asText(),
-                                            "spec.replicas"))));
+    Optional<Change> edit = edit(workload, "spec.replicas");
+    Optional<String> scaler =
+        workload.list("/metadata/managedFields").stream()
+            .filter(entry -> entry.path("subresource").asText().equals("scale"))
+            .map(entry -> entry.path("manager").asText())
+            .findFirst();
+    if (edit.isPresent() || scaler.isEmpty()) {
+      return edit;
+    }
+    return cluster
+        .events(workload)
+        .filter(event -> event.is("ScalingReplicaSet"))
+        .findFirst()
+        .map(event -> change(workload, event.at(), scaler.get(), "spec.replicas"));
   }
 
   public static Change creation(ApiObject object) {
@@ -149,13 +142,6 @@ public final class Writes {
   }
 
   private static Change change(ApiObject object, Instant at, String by, String field) {
-    return new Change(
-        at,
-        object.namespace(),
-        object.id(),
-        ShortText.of(by, 128),
-        ShortText.of(field, 200),
-        "",
-        "");
+    return new Difference(field, "", "").asChange(object, at, by);
   }
 }

@@ -62,27 +62,21 @@ record AccessLine(String route, int status, boolean probe, String client) {
     for (Pattern form : STATUS_BEHIND) {
       Matcher found = form.matcher(line).region(start, line.length());
       if (found.lookingAt()) {
-        return Optional.of(
-            of(
-                found.group("method"),
-                found.group("path"),
-                Integer.parseInt(found.group("status")),
-                line,
-                line.substring(0, start)));
+        return Optional.of(of(found, found.group("status"), line));
       }
     }
     Matcher request = ONLY_REQUEST.matcher(line).region(start, line.length());
     Matcher status = STATUS_BEFORE.matcher(line).region(0, start);
     if (request.lookingAt() && status.find()) {
-      return Optional.of(
-          of(
-              request.group("method"),
-              request.group("path"),
-              Integer.parseInt(status.group("status")),
-              line,
-              line.substring(0, start)));
+      return Optional.of(of(request, status.group("status"), line));
     }
     return Optional.empty();
+  }
+
+  private static AccessLine of(MatchResult request, String status, String line) {
+    String sender = line.substring(0, request.start());
+    return of(
+        request.group("method"), request.group("path"), Integer.parseInt(status), line, sender);
   }
 
   /**

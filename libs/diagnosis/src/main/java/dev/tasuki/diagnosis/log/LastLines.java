@@ -3,14 +3,17 @@ package dev.tasuki.diagnosis.log;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Keeps the last lines of a log, in which a dying program says why it ends. */
 final class LastLines {
   private static final int KEPT = 20;
 
-  private record Line(Instant at, ParsedLine parsed) {}
+  private record Line(Instant at, ParsedLine parsed) {
+    LogEvent event() {
+      return LogEvent.once(at, LogDigest.shown(parsed.message()), parsed.level());
+    }
+  }
 
   private final Deque<Line> lines = new ArrayDeque<>();
   private boolean afterFatal;
@@ -32,18 +35,6 @@ final class LastLines {
 
   /** In the order in which they were written. */
   Stream<LogEvent> events() {
-    return lines.stream()
-        .map(
-            line ->
-                new LogEvent(
-                        line.at(),
-                        LogDigest.shown(line.parsed().message()),
-                        "",
-                        line.parsed().level(),
-                        line.at(),
-                        1,
-                        false,
-                        Optional.empty())
-                    .as(LogEvent.Role.LAST_LINE));
+    return lines.stream().map(line -> line.event().as(LogEvent.Role.LAST_LINE));
   }
 }

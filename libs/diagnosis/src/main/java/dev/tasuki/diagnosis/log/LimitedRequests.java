@@ -68,15 +68,7 @@ final class LimitedRequests {
                 : Optional.of(before / Occurrences.seconds(all.first(), since)),
             top.map(one -> LogDigest.shown(one.getKey())).orElse(""),
             top.map(one -> one.getValue().since(since)).orElse(0L));
-    return new LogEvent(
-            same.times.last(),
-            LogDigest.shown(same.line),
-            "",
-            LogLevel.INFO,
-            since,
-            count,
-            surge.isPresent(),
-            Optional.of(new LogEvent.Answers("", status, before, during - count, after)))
-        .with(load);
+    LogEvent.Answers answers = new LogEvent.Answers("", status, before, during - count, after);
+    return LogEvent.ofRequests(same.line, same.times, since, surge.isPresent(), answers).with(load);
   }
 }

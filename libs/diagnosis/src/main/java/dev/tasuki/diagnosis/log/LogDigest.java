@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -132,10 +131,7 @@ public final class LogDigest {
     if (first.isEmpty()) {
       first = Optional.of(entry);
     }
-    last.add(entry);
-    if (last.size() > LAST_ENTRIES) {
-      last.removeFirst();
-    }
+    Outages.append(last, entry, LAST_ENTRIES);
     return entry;
   }
 
@@ -229,16 +225,7 @@ public final class LogDigest {
   private List<Group> mostTelling() {
     List<Group> all = new ArrayList<>(errors.all().values());
     if (all.size() > ERRORS) {
-      Map<Group, Boolean> namesACause =
-          all.stream()
-              .collect(
-                  Collectors.toMap(
-                      group -> group,
-                      group ->
-                          table
-                              .find(whole(group.latest))
-                              .filter(KnownError::namesACause)
-                              .isPresent()));
+      List<Group> namingACause = all.stream().filter(this::namesACause).toList();
       Optional<Group> firstNew =
           all.stream()
               .filter(group -> group.times.surge(first.orElseThrow().at()).isPresent())
@@ -249,11 +236,15 @@ public final class LogDigest {
                   Comparator.comparing((Group group) -> !firstNew.equals(Optional.of(group)))
                       .thenComparing(
                           group -> group.times.total() < 3 && !last.contains(group.latest))
-                      .thenComparing(group -> !namesACause.getOrDefault(group, false)))
+                      .thenComparing(group -> !namingACause.contains(group)))
               .limit(ERRORS)
               .toList());
     }
     return all;
+  }
+
+  private boolean namesACause(Group group) {
+    return table.find(whole(group.latest)).filter(KnownError::namesACause).isPresent();
   }
 
   /** A line that is only there to show where the log begins or ends. */

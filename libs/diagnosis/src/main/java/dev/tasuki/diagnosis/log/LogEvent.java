@@ -113,67 +113,47 @@ public record LogEvent(
     }
   }
 
-  /** One that {@link LogDigest#ofStored} has yet to parse. */
-  public static LogEvent unparsed(Instant at, String line) {
-    return new LogEvent(at, line, "", LogLevel.NONE, at, 0, false, Optional.empty());
-  }
-
   /** It says only that the log had begun by then. */
   static LogEvent mark(Instant at) {
-    return new LogEvent(at, "", "", LogLevel.INFO, at, 1, false, Optional.empty());
+    return once(at, "", LogLevel.INFO);
+  }
+
+  /** Lines of an access log, of which this one came last. */
+  static LogEvent ofRequests(
+      String line, Occurrences times, Instant since, boolean surged, Answers answers) {
+    String text = LogDigest.shown(line);
+    long count = times.since(since);
+    return new LogEvent(
+        times.last(), text, "", LogLevel.INFO, since, count, surged, Optional.of(answers));
+  }
+
+  static LogEvent once(Instant at, String text, LogLevel level) {
+    return new LogEvent(at, text, "", level, at, 1, false, Optional.empty());
   }
 
   LogEvent as(Role other) {
-    return new LogEvent(
-        at, text, context, level, since, count, surged, answers, other, slowness, load, ownTimes);
+    return with(other, slowness, load, ownTimes);
   }
 
   LogEvent with(Slowness measured) {
-    return new LogEvent(
-        at,
-        text,
-        context,
-        level,
-        since,
-        count,
-        surged,
-        answers,
-        Role.SLOW,
-        Optional.of(measured),
-        load,
-        ownTimes);
+    return with(Role.SLOW, Optional.of(measured), load, ownTimes);
   }
 
   LogEvent with(RequestLoad measured) {
-    return new LogEvent(
-        at,
-        text,
-        context,
-        level,
-        since,
-        count,
-        surged,
-        answers,
-        Role.LIMITED,
-        slowness,
-        Optional.of(measured),
-        ownTimes);
+    return with(Role.LIMITED, slowness, Optional.of(measured), ownTimes);
   }
 
   LogEvent with(OwnTimes named) {
+    return with(role, slowness, load, named.periods());
+  }
+
+  private LogEvent with(
+      Role role,
+      Optional<Slowness> slowness,
+      Optional<RequestLoad> load,
+      Optional<String> ownTimes) {
     return new LogEvent(
-        at,
-        text,
-        context,
-        level,
-        since,
-        count,
-        surged,
-        answers,
-        role,
-        slowness,
-        load,
-        named.periods());
+        at, text, context, level, since, count, surged, answers, role, slowness, load, ownTimes);
   }
 
   /** Says that the lines before this time were not read. */
@@ -189,5 +169,15 @@ public record LogEvent(
   public boolean goesOn(Instant now) {
     long usualPause = Duration.between(since, at).toSeconds() / Math.max(1, count - 1);
     return Duration.between(at, now).toSeconds() <= Math.clamp(4 * usualPause, 60, 600);
+  }
+
+  /** The average time between two of its lines. */
+  public Duration pause() {
+    return Duration.between(since, at).dividedBy(Math.max(1, count - 1));
+  }
+
+  /** Whether its next line was not yet overdue at this time. A few lines show no pace. */
+  public boolean keepsItsPace(Instant time) {
+    return !at.plus(pause().multipliedBy(4)).plusSeconds(count < 3 ? 60 : 5).isBefore(time);
   }
 }

@@ -4,7 +4,6 @@ import dev.tasuki.values.message.ShortText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -101,13 +100,7 @@ final class RequestCounts {
         refused.all().entrySet().stream()
             .filter(one -> one.getKey().status() == 404 || one.getKey().status() == 405)
             .filter(one -> one.getValue().times.total() >= Outages.TELLING)
-            .map(
-                one ->
-                    event(
-                        one.getKey(),
-                        one.getValue(),
-                        successes.getOrDefault(one.getKey().route(), new Occurrences()),
-                        watched));
+            .map(one -> event(one.getKey(), one.getValue(), successes, watched));
     return Stream.of(
             limited.events(),
             busiest(unknown),
@@ -138,19 +131,9 @@ final class RequestCounts {
   /** The most frequent failures, and one event for all that succeeded. */
   List<LogEvent> events(Instant watched) {
     Map<String, Occurrences> successes = served.all();
-    List<LogEvent> events = new ArrayList<>();
-    refused
-        .all()
-        .forEach(
-            (outcome, same) ->
-                events.add(
-                    event(
-                        outcome,
-                        same,
-                        successes.getOrDefault(outcome.route(), new Occurrences()),
-                        watched)));
     List<LogEvent> frequent =
-        events.stream()
+        refused.all().entrySet().stream()
+            .map(one -> event(one.getKey(), one.getValue(), successes, watched))
             .filter(event -> isFailure(event.answers().orElseThrow(), event.count()))
             .sorted(Comparator.comparingLong(LogEvent::count).reversed())
             .toList();
@@ -165,7 +148,9 @@ final class RequestCounts {
     return Stream.concat(failures, Stream.of(success("", allServed))).toList();
   }
 
-  private LogEvent event(Outcome outcome, Refusals same, Occurrences successes, Instant watched) {
+  private LogEvent event(
+      Outcome outcome, Refusals same, Map<String, Occurrences> byRoute, Instant watched) {
+    Occurrences successes = byRoute.getOrDefault(outcome.route(), new Occurrences());
     // After a long pause, one request looks like a surge, which would hide the failures before it.
     boolean unbroken = successes.last().isBefore(same.times.first());
     Optional<Instant> surge =
@@ -188,15 +173,7 @@ final class RequestCounts {
             later - after,
             after,
             recovery(outcome, same, successes, later));
-    return new LogEvent(
-        same.times.last(),
-        LogDigest.shown(same.line),
-        "",
-        LogLevel.INFO,
-        since,
-        same.times.since(since),
-        surge.isPresent(),
-        Optional.of(answers));
+    return LogEvent.ofRequests(same.line, same.times, since, surge.isPresent(), answers);
   }
 
   /** When the outage of these failures ended. One or two failures after that may be chance. */

@@ -203,14 +203,12 @@ final class StructuredLines {
     }
     StringBuilder said = new StringBuilder(joined(request, request.contains(error) ? "" : error));
     if (level != LogLevel.INFO || access.isPresent()) {
-      DETAILS.stream()
-          .filter(fields::containsKey)
-          .forEach(
-              key ->
-                  said.append(' ')
-                      .append(key.substring(key.indexOf('.') + 1))
-                      .append('=')
-                      .append(fields.get(key)));
+      for (String key : DETAILS) {
+        if (fields.containsKey(key)) {
+          String name = key.substring(key.indexOf('.') + 1);
+          said.append(' ').append(name).append('=').append(fields.get(key));
+        }
+      }
     }
     if (seconds.isPresent() && access.isEmpty() && level != LogLevel.ERROR) {
       said.append(operationOf(fields));

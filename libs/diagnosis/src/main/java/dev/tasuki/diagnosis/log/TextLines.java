@@ -39,21 +39,16 @@ final class TextLines {
     }
     Matcher klog = KLOG.matcher(line);
     if (klog.lookingAt()) {
-      return headed(LogLevel.of(klog.group(1)), line.substring(klog.end()));
+      return new ParsedLine(LogLevel.of(klog.group(1)), true, line.substring(klog.end()));
     }
     Matcher redis = REDIS.matcher(line);
     if (redis.lookingAt()) {
-      return headed(
-          redis.group(1).equals("#") ? LogLevel.WARNING : LogLevel.INFO,
-          line.substring(redis.end()));
+      LogLevel level = redis.group(1).equals("#") ? LogLevel.WARNING : LogLevel.INFO;
+      return new ParsedLine(level, true, line.substring(redis.end()));
     }
     LogLevel level = levelOf(message);
     return StructuredLines.requestBehindText(level, message)
         .orElseGet(() -> new ParsedLine(level, timed || level != LogLevel.NONE, message));
-  }
-
-  private static ParsedLine headed(LogLevel level, String message) {
-    return new ParsedLine(level, true, message);
   }
 
   private static LogLevel levelOf(String message) {

@@ -128,15 +128,11 @@ record MetricFile(List<Source> sources) {
     if (text == null) {
       return Optional.empty();
     }
-    return Optional.of(
-        new Term(
-            form,
-            MetricSelector.parse(text)
-                .orElseThrow(
-                    () ->
-                        TableFile.invalid(
-                            Text.of("diagnosis.signals-selector", ShortText.of(text, 80)))),
-            Optional.empty()));
+    Optional<MetricSelector> selector = MetricSelector.parse(text);
+    if (selector.isEmpty()) {
+      throw TableFile.invalid(Text.of("diagnosis.signals-selector", ShortText.of(text, 80)));
+    }
+    return Optional.of(new Term(form, selector.get(), Optional.empty()));
   }
 
   private static String name(Source source) {

@@ -76,7 +76,7 @@ public record Rise(
    */
   public static Optional<Rise> fromZero(Series series, Instant possible, Instant now) {
     double threshold = series.signal().sensitivity().orElseThrow().step();
-    Instant since = Instant.ofEpochSecond(series.times().getFirst());
+    Instant since = series.start();
     OptionalDouble lately = series.median(now.minusSeconds(SHORTEST_SECONDS), now);
     if (since.isBefore(possible)
         || lately.orElse(0) < threshold

@@ -42,19 +42,6 @@ public record Series(
 
   private static final MathContext KEPT = new MathContext(6);
 
-  /** One without labels. */
-  public Series(
-      Signal signal,
-      String source,
-      String namespace,
-      String object,
-      String part,
-      long window,
-      List<Long> times,
-      List<Double> values) {
-    this(signal, source, namespace, object, part, window, times, values, Map.of());
-  }
-
   public Series {
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels == null ? Map.of() : labels));
     times = List.copyOf(times);
@@ -87,7 +74,16 @@ public record Series(
     return times.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new Series(row.signal(), row.source(), namespace, object, part, window, times, values));
+            new Series(
+                row.signal(),
+                row.source(),
+                namespace,
+                object,
+                part,
+                window,
+                times,
+                values,
+                Map.of()));
   }
 
   /** To the digits that a snapshot keeps. */
@@ -141,6 +137,10 @@ public record Series(
         : OptionalDouble.of(sorted[sorted.length / 2]);
   }
 
+  public OptionalDouble medianDuring(Rise rise) {
+    return median(rise.since(), rise.until());
+  }
+
   /** As it was at that time; absent if it had not begun. */
   public Optional<Series> until(Instant time) {
     return slice(0, between(Instant.EPOCH, time).size());
@@ -169,6 +169,15 @@ public record Series(
 
   public String shown(double value) {
     return signal.unit().shown(value);
+  }
+
+  public String shownLast() {
+    return shown(last());
+  }
+
+  /** Says that it has this value. */
+  public Text text(double value) {
+    return Text.of("diagnosis.uses", title(), shown(value));
   }
 
   /** What a series of a workload's own histogram has timed. */

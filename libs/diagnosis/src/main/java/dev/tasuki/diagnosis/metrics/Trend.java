@@ -95,6 +95,6 @@ public record Trend(Series series, Instant since, double from, double perSecond)
 
   public Text text() {
     return Text.of(
-        "diagnosis.trend", series.title(), series.shown(from), series.shown(series.last()), since);
+        "diagnosis.trend", series.title(), series.shown(from), series.shownLast(), since);
   }
 }

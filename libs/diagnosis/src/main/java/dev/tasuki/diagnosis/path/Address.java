@@ -35,7 +35,7 @@ public record Address(String host, int port) {
                   + PORT,
               "outbound\\|" + PORT + "\\|[^|]{0,63}\\|" + HOST,
               "(?:connect to|server at) \"?" + HOST + "\"?(?: \\([0-9.]+\\),)? port " + PORT,
-              "(?:lookup(?: -\\S+)?|enotfound|eai_again|unknownhostexception:|resolve host:|resolve|can't find|bad address|host name|in upstream|resolution failed for) [\"']?"
+              "(?:lookup(?: -\\S+)?|enotfound|eai_again|unknownhostexception:|resolve host:|resolve|can't find|bad address|host name|in upstream|resolution failed for)(?: (?:host ?name|host|name|address|fail(?:ure|ed)|for|of):?)* [\"']?"
                   + HOST
                   + MAYBE_PORT,
               "(?<![-\\w.$])" + HOST + "(?:/[0-9.]{7,15}|/<unresolved>)?:" + PORT,

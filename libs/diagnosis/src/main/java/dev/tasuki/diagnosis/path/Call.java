@@ -28,8 +28,13 @@ public record Call(
   }
 
   static Call fromOutside(ApiObject service) {
+    return to(service, Optional.empty());
+  }
+
+  /** To any of its ports, and by no known setting. */
+  static Call to(ApiObject service, Optional<Workload> caller) {
     return new Call(
-        Optional.empty(),
+        caller,
         new Address(service.name(), 0),
         Optional.empty(),
         Optional.empty(),

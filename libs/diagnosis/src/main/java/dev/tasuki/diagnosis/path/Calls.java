@@ -84,8 +84,7 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
   private boolean isBackwards(Call call) {
     return call.service().stream()
         .flatMap(service -> services.backends(service).stream())
-        .flatMap(other -> new ConfiguredCalls(cluster, services, other).find().stream())
-        .flatMap(back -> back.service().stream())
+        .flatMap(services::calledBy)
         .anyMatch(service -> services.backends(service).contains(caller));
   }
 
@@ -100,34 +99,24 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
         || (!dies && error.event().count() < ErrorLine.TELLING)) {
       return Optional.empty();
     }
-    return known.stream()
-        .filter(Calls::lacksItsPort)
-        .findFirst()
-        .or(
-            () ->
-                known.stream()
-                    .filter(
-                        call ->
-                            dies
-                                && call.setting().filter(PodSetting::isVariable).isPresent()
-                                && hasNoServer(call))
-                    .findFirst());
+    return Stream.concat(
+            known.stream().filter(Calls::lacksItsPort),
+            known.stream().filter(call -> dies && hasNoServer(call)))
+        .findFirst();
   }
 
   private static boolean lacksItsPort(Call call) {
     return call.setting().isPresent()
         && call.ports().isEmpty()
-        && call.service()
-            .filter(
-                service ->
-                    !service.list("/spec/ports").isEmpty()
-                        && !service.at("/spec/selector").isEmpty())
-            .isPresent();
+        && call.service().stream()
+            .anyMatch(
+                one -> !one.list("/spec/ports").isEmpty() && !one.at("/spec/selector").isEmpty());
   }
 
   private boolean hasNoServer(Call call) {
     int port = call.address().port();
     return call.address().isLocal()
+        && call.setting().filter(PodSetting::isVariable).isPresent()
         && caller.containers().size() == 1
         && !Services.ports(caller).contains(port)
         && services
@@ -150,23 +139,7 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
     if (ports.isEmpty() || error.isOfOwnServer(caller)) {
       return Optional.empty();
     }
-    for (Call call : known) {
-      if (ports.contains(call.address().port())
-          || call.service().filter(service -> Services.offers(service, ports)).isPresent()) {
-        return Optional.of(call);
-      }
-    }
-    return services
-        .onlyServer(caller.namespace(), ports)
-        .map(
-            service ->
-                new Call(
-                    Optional.of(caller),
-                    new Address(service.name(), 0),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.of(service),
-                    List.of()));
+    return services.callTo(ports, caller, known);
   }
 
   /** The call that an error line is about. */
@@ -213,10 +186,7 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
     return known.stream()
         .filter(call -> same(call, address))
         .findFirst()
-        .orElseGet(
-            () ->
-                new ConfiguredCalls(cluster, services, caller)
-                    .call(address, Optional.empty(), Optional.empty()));
+        .orElseGet(() -> new ConfiguredCalls(cluster, services, caller).call(address));
   }
 
   /** A server names its clients without a port, or with one that the kernel has chosen. */
@@ -244,7 +214,7 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
 
   private boolean same(Call call, Address address) {
     boolean host =
-        call.address().host().equals(address.host())
+        call.address().host().equals(services.qualified(address, caller).host())
             || (call.address().isLocal() && address.isLocal())
             || (call.service().isPresent() && call.service().equals(services.at(address, caller)));
     return host && (address.port() == 0 || address.port() == call.address().port());
@@ -255,17 +225,14 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
    * error.
    */
   private boolean stale(ErrorLine error, Call call) {
-    return error.pod().ready()
-        && call.service()
-            .filter(
-                service ->
-                    error
-                        .at()
-                        .isBefore(
-                            recoveries.computeIfAbsent(
-                                service.key() + error.kind(),
-                                _ -> recovered(service, error.kind(), HOPS))))
-            .isPresent();
+    if (!error.pod().ready() || call.service().isEmpty()) {
+      return false;
+    }
+    ApiObject service = call.service().get();
+    String key = service.key() + error.kind();
+    Instant recovered =
+        recoveries.computeIfAbsent(key, _ -> recovered(service, error.kind(), HOPS));
+    return error.at().isBefore(recovered);
   }
 
   private Instant recovered(ApiObject service, ErrorKind kind, int hops) {
@@ -274,13 +241,13 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
         backends.stream()
             .flatMap(one -> one.ready().stream())
             .map(Pod::readySince)
-            .min(Comparator.naturalOrder())
+            // Each member that is replaced drops its connections.
+            .min(kind.unanswered() ? Comparator.reverseOrder() : Comparator.naturalOrder())
             .orElse(Instant.EPOCH);
     Stream<Instant> behind =
         backends.stream()
             .filter(_ -> hops > 0 && kind == ErrorKind.ANSWER)
-            .flatMap(one -> new ConfiguredCalls(cluster, services, one).find().stream())
-            .flatMap(call -> call.service().stream())
+            .flatMap(services::calledBy)
             .map(next -> recovered(next, kind, hops - 1));
     return ApiFields.latest(
         Stream.concat(

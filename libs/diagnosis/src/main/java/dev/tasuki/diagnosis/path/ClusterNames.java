@@ -1,5 +1,6 @@
 package dev.tasuki.diagnosis.path;
 
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import java.util.Map;
@@ -20,13 +21,7 @@ public final class ClusterNames {
   public static boolean resolvesOnItsNode(Cluster cluster, Workload caller) {
     return !caller.live().isEmpty()
         && caller.live().stream()
-            .allMatch(
-                pod ->
-                    cluster
-                        .find("Node", "", pod.node())
-                        .filter(
-                            node ->
-                                "auto".equals(node.labels().get("eks.amazonaws.com/compute-type")))
-                        .isPresent());
+            .map(pod -> cluster.node(pod).map(ApiObject::labels).orElse(Map.of()))
+            .allMatch(labels -> "auto".equals(labels.get("eks.amazonaws.com/compute-type")));
   }
 }

@@ -46,7 +46,7 @@ record ConfiguredCalls(Cluster cluster, Services services, Workload caller) {
           call.service().map(service -> Routes.from(cluster, service)).orElse(List.of())) {
         Address address =
             new Address(onward.service() + "." + onward.namespace() + ".svc", onward.port());
-        calls.putIfAbsent(address, call(address, Optional.empty(), Optional.empty()));
+        calls.putIfAbsent(address, call(address));
       }
     }
     return List.copyOf(calls.values());
@@ -61,14 +61,9 @@ record ConfiguredCalls(Cluster cluster, Services services, Workload caller) {
     String wanted = setting.portName().replace("_", "");
     Optional<PodSetting> port =
         variables.stream()
+            .filter(one -> one.container().equals(setting.container()) && !wanted.equals("PORT"))
             .filter(
-                one ->
-                    one.container().equals(setting.container())
-                        && !wanted.equals("PORT")
-                        && one.name()
-                            .replace("_NUMBER", "")
-                            .replace("_", "")
-                            .equalsIgnoreCase(wanted))
+                one -> one.name().replace("_NUMBER", "").replace("_", "").equalsIgnoreCase(wanted))
             .findFirst();
     Address address =
         new Address(
@@ -90,8 +85,17 @@ record ConfiguredCalls(Cluster cluster, Services services, Workload caller) {
         .map(address -> call(address, Optional.of(text), Optional.empty()));
   }
 
-  Call call(Address address, Optional<PodSetting> setting, Optional<PodSetting> port) {
+  Call call(Address address) {
+    return call(address, Optional.empty(), Optional.empty());
+  }
+
+  private Call call(Address address, Optional<PodSetting> setting, Optional<PodSetting> port) {
     return new Call(
-        Optional.of(caller), address, setting, port, services.at(address, caller), List.of());
+        Optional.of(caller),
+        services.qualified(address, caller),
+        setting,
+        port,
+        services.at(address, caller),
+        List.of());
   }
 }

@@ -59,15 +59,7 @@ public record DiagnosisSubject(
     }
     List<Workload> found =
         switch (kind) {
-          case "Pod" ->
-              all.stream()
-                  .filter(
-                      one ->
-                          named.isPresent()
-                              ? one.pods().contains(new Pod(named.get()))
-                              : one.named(name))
-                  .limit(1)
-                  .toList();
+          case "Pod" -> all.stream().filter(one -> hasPod(one, name, named)).limit(1).toList();
           case "PodDisruptionBudget" ->
               current.stream()
                   .filter(one -> named.isPresent() && covers(named.get(), one))
@@ -106,6 +98,11 @@ public record DiagnosisSubject(
       String name, List<Workload> all, List<Workload> current) {
     List<Workload> named = all.stream().filter(one -> one.resource().name().equals(name)).toList();
     return named.isEmpty() ? current : named;
+  }
+
+  /** A pod that is gone is known by its name alone. */
+  private static boolean hasPod(Workload workload, String name, Optional<ApiObject> pod) {
+    return pod.isPresent() ? workload.pods().contains(new Pod(pod.get())) : workload.named(name);
   }
 
   private static boolean covers(ApiObject budget, Workload workload) {

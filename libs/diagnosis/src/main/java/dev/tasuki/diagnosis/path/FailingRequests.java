@@ -56,6 +56,10 @@ public record FailingRequests(Workload workload, LogEvent event, LogEvent.Answer
     return answers.recovered().filter(end -> !event.at().isBefore(end)).isPresent();
   }
 
+  boolean succeedAgain() {
+    return answers.succeedAgain(event.count());
+  }
+
   /** Whether the route has succeeded at all since they began. */
   boolean hasSucceeded() {
     return outOf() > event.count();

@@ -2,6 +2,7 @@ package dev.tasuki.diagnosis.path;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.ShortText;
@@ -66,11 +67,10 @@ public record PodSetting(String container, String name, String value, String sou
               + String.join(" ", ApiFields.texts(container.path("args")));
       all.add(new PodSetting(container.path("name").asText(), COMMAND, line, "", ""));
     }
-    mounted(workload)
-        .forEach(
-            source ->
-                data(cluster, workload, source)
-                    .forEach((key, value) -> all.add(new PodSetting("", key, value, source, key))));
+    for (String source : mounted(workload).toList()) {
+      data(cluster, workload, source)
+          .forEach((key, value) -> all.add(new PodSetting("", key, value, source, key)));
+    }
     return all;
   }
 
@@ -92,6 +92,17 @@ public record PodSetting(String container, String name, String value, String sou
   /** Kind and name of all the ConfigMaps and Secrets that it uses. */
   public static List<String> sources(Workload workload) {
     return Stream.concat(environment(workload).stream(), mounted(workload)).distinct().toList();
+  }
+
+  /** The Secrets among those. */
+  public static List<String> secrets(Workload workload) {
+    return sources(workload).stream().filter(id -> id.startsWith("Secret/")).toList();
+  }
+
+  /** The ConfigMaps and Secrets that it uses, as far as they were read. */
+  public static Stream<ApiObject> sources(Cluster cluster, Workload workload) {
+    return sources(workload).stream()
+        .flatMap(id -> cluster.find(workload.namespace(), id).stream());
   }
 
   private static Stream<String> mounted(Workload workload) {

@@ -50,10 +50,8 @@ public final class Routes {
 
   private static boolean isFor(ApiObject route, ApiObject service) {
     return ApiFields.texts(route.at("/spec/hosts")).stream()
-            .anyMatch(
-                host ->
-                    new Address(host, 0).surelyInCluster()
-                        && new Address(host, 0).service().equals(service.name()))
+            .map(host -> new Address(host, 0))
+            .anyMatch(host -> host.surelyInCluster() && host.service().equals(service.name()))
         || route.list("/spec/parentRefs").stream()
             .anyMatch(
                 parent ->

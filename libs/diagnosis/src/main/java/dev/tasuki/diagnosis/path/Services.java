@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Ties Services to their addresses, workloads and ports. */
@@ -51,10 +52,28 @@ public final class Services {
     labels.put(workload, own);
   }
 
+  /** The members of a StatefulSet call each other as {@code POD.SERVICE}, without a namespace. */
+  Address qualified(Address address, Workload caller) {
+    String namespace = caller.namespace();
+    boolean ofAMember =
+        cluster
+            .all("StatefulSet", namespace)
+            .map(
+                set ->
+                    Pattern.quote(set.name())
+                        + "-[0-9]+\\."
+                        + Pattern.quote(set.text("/spec/serviceName")))
+            .anyMatch(address.host()::matches);
+    return ofAMember
+        ? new Address(address.host() + "." + namespace + ".svc", address.port())
+        : address;
+  }
+
   /** The Service behind a name, a cluster IP or the IP of one of its pods. */
   Optional<ApiObject> at(Address address, Workload caller) {
     if (!address.isIp()) {
-      return cluster.find("Service", address.namespace(caller.namespace()), address.service());
+      Address whole = address.host().contains(".") ? qualified(address, caller) : address;
+      return cluster.find("Service", whole.namespace(caller.namespace()), whole.service());
     }
     return Optional.ofNullable(byClusterIp.get(address.host())).or(() -> ofPodAt(address, caller));
   }
@@ -89,6 +108,23 @@ public final class Services {
     return offering.stream().map(this::backends).distinct().count() == 1
         ? Optional.of(offering.getFirst())
         : Optional.empty();
+  }
+
+  /** The known call to one of these ports, or else one to the only such server of the namespace. */
+  public Optional<Call> callTo(List<Integer> ports, Workload caller, List<Call> known) {
+    for (Call call : known) {
+      if (ports.contains(call.address().port())
+          || call.service().filter(service -> offers(service, ports)).isPresent()) {
+        return Optional.of(call);
+      }
+    }
+    return onlyServer(caller.namespace(), ports).map(one -> Call.to(one, Optional.of(caller)));
+  }
+
+  /** The Services that a workload is configured to call. */
+  Stream<ApiObject> calledBy(Workload caller) {
+    return new ConfiguredCalls(cluster, this, caller)
+        .find().stream().flatMap(call -> call.service().stream());
   }
 
   public static boolean offers(ApiObject service, List<Integer> ports) {
@@ -136,11 +172,8 @@ public final class Services {
   /** The ports that a workload's containers declare, or at which they are probed. */
   public static List<Integer> ports(Workload workload) {
     return workload.containers().stream()
-        .flatMap(
-            container ->
-                Stream.concat(
-                    container.findValues("containerPort").stream(),
-                    container.findValues("port").stream()))
+        .flatMap(one -> Stream.of(one.findValues("containerPort"), one.findValues("port")))
+        .flatMap(List::stream)
         .filter(JsonNode::isNumber)
         .map(JsonNode::asInt)
         .distinct()

@@ -1,10 +1,10 @@
 package dev.tasuki.diagnosis.path;
 
+import dev.tasuki.diagnosis.change.TemplateFields;
+import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.errors.ErrorTable;
-import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
-import dev.tasuki.diagnosis.snapshot.Container;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.diagnosis.snapshot.Workload;
@@ -12,6 +12,8 @@ import dev.tasuki.values.type.DurationText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -19,15 +21,14 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * A snapshot with the path of requests through it, from the subject on. This is what rules read.
  */
 public final class Situation {
-  private static final Duration RESTARTED = Duration.ofMinutes(10);
-  private static final Duration SETTLED = Duration.ofMinutes(1);
-  private static final Duration KILLED = Duration.ofHours(1);
 
   private final Cluster cluster;
   private final List<Workload> workloads;
@@ -37,8 +38,8 @@ public final class Situation {
   private final DiagnosisSubject subject;
   private final TeamKnowledge knowledge;
   private final Traffic traffic;
-  private final Background background;
   private final Map<Workload, Calls.Found> calls = new HashMap<>();
+  private final Map<Workload, List<Workload>> callers = new HashMap<>();
 
   /** By identity, because equal workloads may have been given different pods. */
   private final IdentityHashMap<Workload, List<Pod>> failingPods = new IdentityHashMap<>();
@@ -50,8 +51,7 @@ public final class Situation {
     workloads = Workload.in(cluster);
     services = new Services(cluster, workloads);
     knowledge = new TeamKnowledge(cluster);
-    traffic = new Traffic(cluster, workloads);
-    background = new Background(cluster, services, traffic);
+    traffic = new Traffic(cluster, services, workloads);
     controllers = new WorkloadControllers(cluster, workloads);
     current = new CurrentWorkloads(cluster, workloads, controllers).in(namespace());
     subject = DiagnosisSubject.of(cluster, workloads, current, services, controllers);
@@ -64,8 +64,7 @@ public final class Situation {
     Deque<Workload> open = new ArrayDeque<>(depths.keySet());
     while (!open.isEmpty()) {
       Workload caller = open.remove();
-      calls(caller).stream()
-          .flatMap(call -> backends(call).stream())
+      callees(caller).stream()
           .filter(next -> depths.putIfAbsent(next, depth(caller) + 1) == null)
           .forEach(open::add);
     }
@@ -100,9 +99,9 @@ public final class Situation {
     return knowledge.table(workload);
   }
 
-  /** False if access logs show that its requests succeed, whatever it logs. */
+  /** False if its work is seen to succeed, whatever it logs. */
   public boolean mayDoHarm(Workload workload) {
-    return traffic.fails() || !failing(workload).isEmpty() || !background.isWatched(workload);
+    return new ErrorHarm(this).isPossible(workload);
   }
 
   public String namespace() {
@@ -111,6 +110,11 @@ public final class Situation {
 
   public Instant now() {
     return cluster.snapshot().at();
+  }
+
+  /** On a busy machine, a log is read some seconds before the snapshot is complete. */
+  public Instant logsRead() {
+    return now().minusSeconds(15);
   }
 
   /** Whether a change at this time may be a suspect. */
@@ -202,49 +206,61 @@ public final class Situation {
     return call.service().map(services::backends).orElse(List.of());
   }
 
-  /** Its pods that are not Ready or keep restarting, the worst first. */
-  public List<Pod> failing(Workload workload) {
-    return failingPods.computeIfAbsent(workload, this::findFailing);
+  /**
+   * Whether a workload calls its own pods. One that is gone has left an address that no pod has.
+   */
+  public boolean isAmongMembers(Call call) {
+    boolean unknownIp =
+        call.address().isIp() && call.setting().isEmpty() && call.service().isEmpty();
+    return call.caller()
+        .filter(
+            caller ->
+                backends(call).contains(caller)
+                    || (unknownIp
+                        && caller.resource().is("StatefulSet")
+                        && Services.ports(caller).contains(call.address().port())))
+        .isPresent();
   }
 
-  private List<Pod> findFailing(Workload workload) {
-    boolean asked = asksAbout(workload);
-    boolean over =
-        workload
-            .resource()
-            .condition("Failed", "True")
-            .filter(one -> !asked && !recent(ApiFields.time(one.path("lastTransitionTime"))))
-            .isPresent();
-    if (over || workload.resource().condition("Complete", "True").isPresent()) {
-      return List.of();
+  /** These workloads and all to which the steps lead, the nearest first. */
+  public static List<Workload> reached(
+      List<Workload> from, Function<Workload, Collection<Workload>> step) {
+    List<Workload> all = new ArrayList<>(from);
+    for (int i = 0; i < all.size(); i++) {
+      all.addAll(step.apply(all.get(i)).stream().filter(one -> !all.contains(one)).toList());
     }
-    boolean once = workload.isJob() || workload.resource().is("Pod");
-    return workload.pods().stream()
-        .filter(pod -> pod.live() ? isUnwell(workload, pod, asked) : once && pod.failed())
-        .sorted(Pod.bySeverity().reversed())
+    return all;
+  }
+
+  /** The other workloads that it calls. */
+  public List<Workload> callees(Workload caller) {
+    return calls(caller).stream()
+        .flatMap(call -> backends(call).stream())
+        .filter(one -> !one.equals(caller))
+        .distinct()
         .toList();
   }
 
-  private boolean isUnwell(Workload workload, Pod pod, boolean asked) {
-    if (!pod.ready()) {
-      return !(workload.resource().is("Pod") && pod.worksThroughSteps());
-    }
-    return restarts(pod.worst(), asked) && !hasRecovered(pod.worst());
+  /** The other workloads that call it, on the path or not. */
+  public List<Workload> callers(Workload called) {
+    return callers.computeIfAbsent(
+        called, _ -> workloads.stream().filter(one -> callees(one).contains(called)).toList());
   }
 
-  /** It has now run for much longer than it did before its last end, as after a difficult start. */
-  private boolean hasRecovered(Container container) {
-    return container.running()
-        && !container.outOfMemory()
-        && !within(container.lastRun().multipliedBy(2).plus(SETTLED), container.started());
+  /** Its pods that are not Ready after their start-up time or keep restarting, the worst first. */
+  public List<Pod> failing(Workload workload) {
+    return failingPods.computeIfAbsent(workload, new PodHealth(this)::failing);
   }
 
-  /**
-   * Between two crashes a pod can be Ready. A single restart counts only for what was asked about.
-   */
-  private boolean restarts(Container container, boolean asked) {
-    return within(asked && container.outOfMemory() ? KILLED : RESTARTED, container.ended())
-        && (asked || container.restarts() > 1 || container.outOfMemory());
+  /** It has fewer pods available than it wants, and not only because some are starting. */
+  public boolean isShortOfPods(Workload workload) {
+    return workload.lacksPods() && !new PodHealth(this).isSettling(workload);
+  }
+
+  /** Its latest release, if that has changed one of these fields, and is recent or incomplete. */
+  public Optional<WorkloadRelease> recentRelease(Workload workload, TemplateFields fields) {
+    return WorkloadRelease.of(cluster, workload)
+        .filter(one -> one.touches(fields) && (recent(one.at()) || one.previousServes()));
   }
 
   private Calls.Found found(Workload workload) {
@@ -252,13 +268,6 @@ public final class Situation {
         workload,
         _ ->
             new Calls(cluster, services, workload, new HashMap<>())
-                .find(withoutBackground(workload)));
-  }
-
-  private List<ErrorLine> withoutBackground(Workload workload) {
-    List<Pod> failing = failing(workload);
-    return ErrorLine.of(cluster, workload, table(workload)).stream()
-        .filter(error -> failing.contains(error.pod()) || !background.includes(workload, error))
-        .toList();
+                .find(new Background(this, workload).remove()));
   }
 }

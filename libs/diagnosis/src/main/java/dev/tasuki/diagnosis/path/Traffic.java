@@ -27,15 +27,20 @@ public final class Traffic {
   private static final Duration ALWAYS = Duration.ofMinutes(30);
   private static final Duration LATELY = Duration.ofMinutes(5);
 
+  /** Requests may fail for so long while a pod starts or a leader is elected. */
+  private static final Duration HANDOVER = Duration.ofSeconds(30);
+
   private final Cluster cluster;
+  private final Services services;
   private final List<FailingRequests> failing = new ArrayList<>();
   private final List<FailingRequests> ended = new ArrayList<>();
   private final List<FailingRequests> recovered = new ArrayList<>();
   private final List<FailingRequests> strays = new ArrayList<>();
   private final Map<Workload, Long> served = new HashMap<>();
 
-  Traffic(Cluster cluster, List<Workload> workloads) {
+  Traffic(Cluster cluster, Services services, List<Workload> workloads) {
     this.cluster = cluster;
+    this.services = services;
     workloads.forEach(this::read);
     failing.sort(Comparator.comparingLong((FailingRequests one) -> one.event().count()).reversed());
   }
@@ -60,9 +65,10 @@ public final class Traffic {
         ifTelling(
             failures.stream()
                 .filter(one -> one.event().goesOn(now))
+                .filter(one -> one.since().plus(HANDOVER).isBefore(now) || !awaitsAPod(workload, 3))
                 .filter(
                     one -> !recovered.contains(one) || (one.failedAgain() && !one.hasSucceeded()))
-                .filter(one -> !one.answers().succeedAgain(one.event().count()))
+                .filter(one -> !one.succeedAgain() && !sum(one, failures).succeedAgain())
                 .toList()));
     if (failing(workload).isEmpty()) {
       ended.addAll(
@@ -74,6 +80,18 @@ public final class Traffic {
                               && one.event().at().plus(LATELY).isAfter(now))
                   .toList()));
     }
+  }
+
+  /** Whether a pod is starting or stopping within so many calls from a workload. */
+  private boolean awaitsAPod(Workload caller, int hops) {
+    List<Workload> called =
+        services
+            .calledBy(caller)
+            .flatMap(service -> services.backends(service).stream())
+            .filter(one -> !one.equals(caller))
+            .toList();
+    return called.stream().flatMap(one -> one.pods().stream()).anyMatch(PodHealth::comesOrGoes)
+        || (hops > 1 && called.stream().anyMatch(one -> awaitsAPod(one, hops - 1)));
   }
 
   private static List<FailingRequests> ifTelling(List<FailingRequests> failures) {
@@ -124,8 +142,7 @@ public final class Traffic {
   public static boolean wasChanged(Cluster cluster, Workload workload) {
     Instant from = cluster.snapshot().at().minus(cluster.snapshot().asked().recent());
     Stream<Instant> edits =
-        PodSetting.sources(workload).stream()
-            .flatMap(id -> cluster.find(workload.namespace(), id).stream())
+        PodSetting.sources(cluster, workload)
             .flatMap(source -> Writes.dataEdit(cluster, source).stream())
             .map(Change::at);
     return Stream.concat(
@@ -147,8 +164,12 @@ public final class Traffic {
    * twice.
    */
   public FailingRequests ofAllReplicas(FailingRequests one) {
+    return sum(one, failing(one.workload()));
+  }
+
+  private FailingRequests sum(FailingRequests one, List<FailingRequests> ofItsWorkload) {
     List<LogEvent> same =
-        failing(one.workload()).stream()
+        ofItsWorkload.stream()
             .filter(
                 other ->
                     other.answers().route().equals(one.answers().route())

@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The latest edit of a ConfigMap or Secret that a workload uses. */
-public record ConfigEdit(Situation situation, Workload workload, ApiObject source, Change change) {
+public record ConfigEdit(Situation situation, Workload workload, ApiObject source, Change change)
+    implements RecentChange {
   /** The latest first. */
   public static Stream<ConfigEdit> of(Situation situation, Workload workload) {
-    return PodSetting.sources(workload).stream()
-        .flatMap(id -> situation.cluster().find(workload.namespace(), id).stream())
+    return PodSetting.sources(situation.cluster(), workload)
         .flatMap(
             source ->
                 Writes.dataEdit(situation.cluster(), source)
@@ -32,8 +32,30 @@ public record ConfigEdit(Situation situation, Workload workload, ApiObject sourc
         .sorted(Comparator.comparing(ConfigEdit::at).reversed());
   }
 
+  @Override
+  public ApiObject object() {
+    return source;
+  }
+
+  @Override
   public Instant at() {
     return change.at();
+  }
+
+  @Override
+  public List<Pod> pods() {
+    List<Pod> stale = stale();
+    return workload.live().stream().filter(pod -> !stale.contains(pod)).toList();
+  }
+
+  @Override
+  public List<Difference> differences() {
+    return Writes.drift(source);
+  }
+
+  @Override
+  public Text text() {
+    return Phrases.changed(situation, change);
   }
 
   /** Whether the pod's containers started before it. */
@@ -53,22 +75,21 @@ public record ConfigEdit(Situation situation, Workload workload, ApiObject sourc
   /**
    * The edit is the cause. Proposes the value that was last applied, if one key differs from that.
    */
+  @Override
   public Suspect suspect(Text summary) {
     List<Difference> drift =
-        Writes.drift(source).stream().filter(one -> one.path().startsWith("data.")).toList();
+        differences().stream().filter(one -> one.path().startsWith("data.")).toList();
     Suspect suspect =
         new Suspect(CauseKind.CONFIG_CHANGED, source, summary)
             .in(workload)
-            .because(Phrases.changed(situation, change))
+            .blame(this)
             .advise(Text.of("diagnosis.config-changed-advice", source));
-    return drift.size() == 1
-        ? suspect.fix(
-            ProposedFix.restore(
-                    source,
-                    "/data" + ApiFields.step(drift.getFirst().path().substring("data.".length())),
-                    MissingNode.getInstance())
-                .thenRestart(workload))
-        : suspect;
+    if (drift.size() != 1) {
+      return suspect;
+    }
+    String key = "/data" + ApiFields.step(drift.getFirst().path().substring("data.".length()));
+    return suspect.fix(
+        ProposedFix.restore(source, key, MissingNode.getInstance()).thenRestart(workload));
   }
 
   /** The pods that have not seen the edit are the cause. */
@@ -76,7 +97,7 @@ public record ConfigEdit(Situation situation, Workload workload, ApiObject sourc
     return new Suspect(
             CauseKind.CONFIG_STALE, source, Text.of("diagnosis.config-stale", source, workload))
         .in(workload)
-        .because(Phrases.changed(situation, change))
+        .because(text())
         .fix(ProposedFix.restart(workload, stale()));
   }
 }

@@ -1,13 +1,13 @@
 package dev.tasuki.diagnosis.rule;
 
 import static dev.tasuki.diagnosis.change.TemplateFields.ANY;
-import static dev.tasuki.diagnosis.change.TemplateFields.SPEC;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.change.TemplateFields;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.errors.ErrorTable;
 import dev.tasuki.diagnosis.log.LogEvent;
+import dev.tasuki.diagnosis.path.Background;
 import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.snapshot.ApiEvent;
@@ -89,6 +89,7 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
     return failedRun().reversed().stream()
         .filter(event -> event.answers().isEmpty())
         .flatMap(event -> ErrorLine.of(pod, container, event, table).stream())
+        .filter(error -> !new Background(situation, workload).includes(error))
         .toList();
   }
 
@@ -126,17 +127,21 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
 
   /** Never says that there is no log if it could not be read. */
   public Text log() {
+    Optional<Text> words = lastWords().map(this::quoted);
+    if (words.isPresent()) {
+      return lastError()
+          .map(error -> Text.of("diagnosis.last-error", words.get(), Phrases.moment(error.at())))
+          .orElse(Text.of("diagnosis.last-words", words.get()));
+    }
     boolean read =
         cluster().snapshot().logs().containsKey(pod.log(container, false).key())
             && !previousLogIsMissing();
-    return lastWords()
-        .map(line -> Text.of("diagnosis.last-words", quoted(line)))
-        .orElseGet(() -> read ? Text.of("diagnosis.log-empty") : Text.of("diagnosis.log-unread"));
+    return read ? Text.of("diagnosis.log-empty") : Text.of("diagnosis.log-unread");
   }
 
   /** What the kubelet says of its last end. */
   public String endMessage() {
-    return container.end().map(end -> end.path("message").asText()).orElse("");
+    return container.endField("message");
   }
 
   public long exitCode() {
@@ -148,18 +153,18 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
     return suspect(new Suspect(kind, workload.resource(), summary));
   }
 
+  /** A suspect that lies in the node of the pod. */
+  public Suspect suspectNode(CauseKind kind, Text summary) {
+    return suspect(new Suspect(kind, "", "Node/" + pod.node(), summary));
+  }
+
   /** Says where the suspect shows, and which of node, memory and probe it is not. */
   public Suspect suspect(Suspect suspect) {
     cluster()
-        .find("Node", "", pod.node())
+        .node(pod)
         .flatMap(node -> node.condition("Ready", "True"))
-        .ifPresent(
-            ready ->
-                suspect.ruledOut(
-                    Text.of(
-                        "diagnosis.not-node",
-                        pod.node(),
-                        situation.age(ApiFields.time(ready.path("lastTransitionTime"))))));
+        .map(ready -> situation.age(ApiFields.time(ready.path("lastTransitionTime"))))
+        .ifPresent(age -> suspect.ruledOut(Text.of("diagnosis.not-node", pod.node(), age)));
     if (container.end().isPresent() && !container.outOfMemory()) {
       suspect.ruledOut(Text.of("diagnosis.not-memory", situation.age(container.ended())));
     }
@@ -168,7 +173,10 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
         && !killedByProbe()) {
       suspect.ruledOut(Text.of("diagnosis.not-probe"));
     }
-    return suspect.in(workload).at(pod.name(), pod.node().isEmpty() ? "" : container.name());
+    return suspect
+        .in(workload)
+        .restsOn(errors())
+        .at(pod.name(), pod.node().isEmpty() ? "" : container.name());
   }
 
   /** A probe has killed the run that ended last. */
@@ -180,12 +188,9 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
     // The kubelet stops reporting an event that it has sent too often.
     return cluster()
         .events(pod.resource())
-        .anyMatch(
-            event ->
-                event.is("Killing")
-                    && event.concerns(container)
-                    && event.message().contains(" probe")
-                    && (signalled || !event.at().isBefore(began)));
+        .filter(event -> event.is("Killing") && event.concerns(container))
+        .filter(event -> event.message().contains(" probe"))
+        .anyMatch(event -> signalled || !event.at().isBefore(began));
   }
 
   /** Blames the release if it is to blame, and otherwise says why it is not. */
@@ -194,16 +199,18 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
     if (blamed.isPresent()) {
       return suspect.blame(situation, workload, blamed.get(), fields);
     }
-    if (!releasesWereRead()) {
-      return suspect;
+    return releasesWereRead() ? suspect.ruledOut(whyNoRelease(fields)) : suspect;
+  }
+
+  private Text whyNoRelease(TemplateFields fields) {
+    Optional<WorkloadRelease> latest = WorkloadRelease.of(cluster(), workload);
+    if (latest.isEmpty()) {
+      return Text.of("diagnosis.no-release");
     }
-    return suspect.ruledOut(
-        WorkloadRelease.of(cluster(), workload)
-            .map(
-                release ->
-                    Text.of(
-                        "diagnosis.not-release", release.revision(), situation.age(release.at())))
-            .orElseGet(() -> Text.of("diagnosis.no-release")));
+    WorkloadRelease release = latest.get();
+    return objection(release, fields)
+        .map(why -> Text.of("diagnosis.not-release-since", release.revision(), why))
+        .orElse(Text.of("diagnosis.not-release", release.revision(), situation.age(release.at())));
   }
 
   /** What else changed beside a release whose container has ended by itself. */
@@ -228,45 +235,16 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
     return failedRun().reversed().stream().map(LogEvent::whole);
   }
 
-  /**
-   * The release, if it changed one of these fields, only its pods fail, and it has not proved
-   * itself.
-   */
+  /** The release of its pod, if that changed one of these fields and fails no test. */
   public Optional<WorkloadRelease> release(TemplateFields fields) {
-    List<Pod> failing = situation.failing(workload);
-    return WorkloadRelease.of(cluster(), workload)
-        .filter(release -> release.touches(fields) && release.pods().contains(pod))
-        .filter(
-            release ->
-                release.previousServes()
-                    || (situation.recent(release.at())
-                        && release.previous().pods().stream().noneMatch(failing::contains)))
-        .filter(
-            release -> (!fields.equals(ANY) && !fields.equals(SPEC)) || !proved(release, failing));
+    return situation
+        .recentRelease(workload, fields)
+        .filter(release -> release.pods().contains(pod) && objection(release, fields).isEmpty());
   }
 
-  /**
-   * Whether the release has worked: one of its pods has run much longer than the failing container
-   * did, or its rollout finished before the failing pods were created.
-   */
-  private boolean proved(WorkloadRelease release, List<Pod> failing) {
-    Duration enough = container.lastRun().multipliedBy(2).plusSeconds(10);
-    return release.pods().stream()
-            .anyMatch(
-                one ->
-                    one.live()
-                        && !failing.contains(one)
-                        && !situation.within(enough, one.readySince()))
-        || workload
-            .resource()
-            .condition("Progressing", "True")
-            .filter(done -> done.path("reason").asText().equals("NewReplicaSetAvailable"))
-            .map(done -> ApiFields.time(done.path("lastUpdateTime")))
-            .filter(
-                done ->
-                    done.isAfter(release.at())
-                        && failing.stream()
-                            .allMatch(one -> one.resource().created().isAfter(done.plus(enough))))
-            .isPresent();
+  private Optional<Text> objection(WorkloadRelease release, TemplateFields fields) {
+    Suspect blamed =
+        new RecentChange.Released(situation, workload, release, fields).suspect(Text.EMPTY);
+    return new Verdict(situation, blamed.at(pod.name(), "").restsOn(errors()), false).objection();
   }
 }

@@ -20,9 +20,10 @@ import java.util.stream.Stream;
 /**
  * The moment at which a workload began to fail, and what was changed on its way just before.
  *
+ * @param seen a log shows the time before that. Otherwise its pods have failed since they started
  * @param text how that shows
  */
-public record Onset(Situation situation, Workload workload, Instant at, Text text) {
+public record Onset(Situation situation, Workload workload, Instant at, boolean seen, Text text) {
   /** A pod has done its first work within this time. */
   public static final Duration TOGETHER = Duration.ofSeconds(30);
 
@@ -41,24 +42,17 @@ public record Onset(Situation situation, Workload workload, Instant at, Text tex
           .filter(one -> !situation.services().of(one).isEmpty() && errorOf(one).isPresent())
           .forEach(way::add);
     }
-    for (int i = 0; i < way.size(); i++) {
-      way.addAll(callees(way.get(i)).filter(next -> !way.contains(next)).toList());
-    }
-    return way.reversed();
+    return Situation.reached(way, situation::callees).reversed();
   }
 
   /** The other clients of these, which share their capacity and their data. */
   public List<Workload> otherClients() {
     List<Workload> way = way();
-    return situation.workloads().stream()
-        .filter(one -> !way.contains(one) && callees(one).anyMatch(way::contains))
+    return way.stream()
+        .flatMap(one -> situation.callers(one).stream())
+        .filter(one -> !way.contains(one))
+        .distinct()
         .toList();
-  }
-
-  private Stream<Workload> callees(Workload caller) {
-    return situation.calls(caller).stream()
-        .flatMap(call -> situation.backends(call).stream())
-        .distinct();
   }
 
   /** Edits come first, because a release is often only the occasion on which pods read one. */
@@ -87,6 +81,7 @@ public record Onset(Situation situation, Workload workload, Instant at, Text tex
                     ? Text.of("diagnosis.began-with-release", workload, blamed.object())
                     : Text.of(
                         "diagnosis.began-with-edit", workload, blamed.object(), blamed.workload()))
+            .since(this)
             .because(text);
     errorOf(blamed.workload())
         .map(error -> Phrases.logs(blamed.workload(), error))
@@ -95,14 +90,23 @@ public record Onset(Situation situation, Workload workload, Instant at, Text tex
     changes.stream()
         .skip(1)
         .forEach(
-            other -> suspect.because(other.text()).advise(Text.of("diagnosis.several-changes")));
+            other -> suspect.because(other.text()).rivalled(Text.of("diagnosis.several-changes")));
     return Optional.of(suspect);
   }
 
   /** The error that another workload began to log at the same moment. */
   public Optional<ErrorLine> errorOf(Workload other) {
+    return among(situation.otherErrors(other));
+  }
+
+  /** The same of these errors, if it is new and not passed on. */
+  public Optional<ErrorLine> complaint(List<ErrorLine> errors) {
+    return among(errors).filter(error -> error.isNewAndItsOwn(situation.cluster()));
+  }
+
+  private Optional<ErrorLine> among(List<ErrorLine> errors) {
     return ErrorLine.mostTelling(
-        situation.otherErrors(other).stream()
+        errors.stream()
             .filter(
                 error ->
                     error.event().count() >= ErrorLine.TELLING

@@ -25,7 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -66,10 +66,7 @@ public final class Phrases {
 
   /** The latest edit of this field; empty if there was none lately. */
   public static Text edited(Situation situation, ApiObject object, String field) {
-    return Writes.edit(object, field)
-        .filter(edit -> situation.recent(edit.at()))
-        .map(edit -> changed(situation, edit))
-        .orElse(Text.EMPTY);
+    return ifRecent(situation, Writes.edit(object, field));
   }
 
   /** Who has lately reverted a change that Tasuki made to it. */
@@ -92,9 +89,12 @@ public final class Phrases {
 
   /** The latest change of its replica count; empty if there was none lately. */
   public static Text scaled(Situation situation, Workload workload) {
-    return Writes.scaling(situation.cluster(), workload.resource())
-        .filter(edit -> situation.recent(edit.at()))
-        .map(edit -> changed(situation, edit))
+    return ifRecent(situation, Writes.scaling(situation.cluster(), workload.resource()));
+  }
+
+  private static Text ifRecent(Situation situation, Optional<Change> edit) {
+    return edit.filter(one -> situation.recent(one.at()))
+        .map(one -> changed(situation, one))
         .orElse(Text.EMPTY);
   }
 
@@ -111,27 +111,22 @@ public final class Phrases {
     Text said = quoted(event.text().length() < SHORT ? event.whole() : event.text());
     return event.count() > 1
         ? Text.of("diagnosis.logs-often", workload, said, event.count(), moment(event.since()))
-        : Text.of("diagnosis.logs", workload, said);
+        : Text.of("diagnosis.logs-once", workload, said, moment(event.at()));
   }
 
   /** Also quotes a line that always comes with the error, since it often gives the reason. */
   public static Text logsWithReason(Situation situation, Workload workload, ErrorLine error) {
     LogEvent event = error.event();
-    Text reason =
-        error
-            .remarksBeside(situation.cluster())
-            .filter(
-                line ->
-                    line.level() != LogLevel.INFO
-                        && line.count() >= ErrorLine.TELLING
-                        && line.count() == event.count())
-            .filter(
-                line ->
-                    areTogether(line.since(), event.since()) && areTogether(line.at(), event.at()))
-            .findFirst()
-            .map(line -> Text.of("diagnosis.logs-with", quoted(line.text())))
-            .orElse(Text.EMPTY);
-    return reason.isEmpty() ? logs(workload, error) : sentences(logs(workload, error), reason);
+    return error
+        .remarksBeside(situation.cluster())
+        .filter(line -> line.level() != LogLevel.INFO && line.count() >= ErrorLine.TELLING)
+        .filter(line -> line.count() == event.count() && areTogether(line.since(), event.since()))
+        .filter(line -> areTogether(line.at(), event.at()))
+        .filter(line -> line.text().codePoints().anyMatch(Character::isLetter))
+        .findFirst()
+        .map(line -> Text.of("diagnosis.logs-with", quoted(line.text())))
+        .map(reason -> sentences(logs(workload, error), reason))
+        .orElseGet(() -> logs(workload, error));
   }
 
   private static boolean areTogether(Instant one, Instant other) {
@@ -159,23 +154,32 @@ public final class Phrases {
   public static Text next(KnownError row, Optional<Pod> pod, Optional<Address> server) {
     String command = row.next();
     if (pod.isPresent()) {
+      String kubectl = "kubectl --namespace=" + pod.get().resource().namespace() + " ";
       command =
-          command
-              .replaceAll("\\bPOD\\b", Matcher.quoteReplacement(pod.get().name()))
-              .replaceFirst(
-                  "^kubectl ",
-                  Matcher.quoteReplacement(
-                      "kubectl --namespace=" + pod.get().resource().namespace() + " "));
+          fillIn(command, "POD", pod.get().name())
+              .replaceFirst("^kubectl ", Matcher.quoteReplacement(kubectl));
     }
     if (server.isPresent()) {
-      command =
-          command
-              .replaceAll("\\bHOST\\b", Matcher.quoteReplacement(server.get().host()))
-              .replaceAll(
-                  "\\bPORT\\b",
-                  server.get().port() == 0 ? "PORT" : String.valueOf(server.get().port()));
+      int port = server.get().port();
+      command = fillIn(command, "HOST", server.get().host());
+      command = port == 0 ? command : fillIn(command, "PORT", String.valueOf(port));
     }
     return command.isEmpty() ? Text.EMPTY : Text.of("diagnosis.next", command);
+  }
+
+  private static String fillIn(String command, String placeholder, String value) {
+    return command.replaceAll("\\b" + placeholder + "\\b", Matcher.quoteReplacement(value));
+  }
+
+  /** What the row of an error says to run for a pod, or else how to read the log that has it. */
+  public static Text next(ErrorLine error, Optional<Pod> pod, Optional<Address> server) {
+    Text ofRow = error.known().map(row -> next(row, pod, server)).orElse(Text.EMPTY);
+    return ofRow.isEmpty() ? readLog(error) : ofRow;
+  }
+
+  public static Text readLog(ErrorLine error) {
+    String namespace = error.pod().resource().namespace();
+    return Text.of("diagnosis.read-log", error.pod(), error.container(), namespace);
   }
 
   /** Those that say something, one after the other. */
@@ -189,11 +193,7 @@ public final class Phrases {
         "diagnosis.harm-ended",
         ended.getFirst().workload(),
         FailingRequests.count(ended),
-        moment(
-            ended.stream()
-                .map(FailingRequests::since)
-                .min(Comparator.naturalOrder())
-                .orElseThrow()),
+        moment(Collections.min(ended.stream().map(FailingRequests::since).toList())),
         moment(ApiFields.latest(ended.stream().map(one -> one.event().at()))));
   }
 

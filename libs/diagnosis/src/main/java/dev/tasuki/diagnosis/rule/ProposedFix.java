@@ -64,13 +64,11 @@ public final class ProposedFix {
               ? Text.of("diagnosis.rollout-abort", workload, to)
               : Text.of("diagnosis.owner-roll-back", workload, release.previous().resource()));
     }
-    ProposedFix fix =
-        new ProposedFix(
-            Fix.Action.ROLL_BACK,
-            workload.resource(),
-            release.previousServes()
-                ? Text.of("diagnosis.fix-roll-back-serving", to)
-                : Text.of("diagnosis.fix-roll-back", to));
+    Text text =
+        release.previousServes()
+            ? Text.of("diagnosis.fix-roll-back-serving", to)
+            : Text.of("diagnosis.fix-roll-back", to);
+    ProposedFix fix = new ProposedFix(Fix.Action.ROLL_BACK, workload.resource(), text);
     fix.fromRevision = release.revision();
     fix.toRevision = to;
     fix.known = release.previousServes();
@@ -89,16 +87,14 @@ public final class ProposedFix {
     if (!canBeSet(object, pointer, value)) {
       return manual(Text.of("diagnosis.fix-by-hand", path, object));
     }
-    ProposedFix fix =
-        ofField(
-            object,
-            pointer,
-            value,
-            earlier.isPresent()
-                ? Text.of("diagnosis.fix-put-back", path, object, shown)
-                : value.isMissingNode()
-                    ? Text.of("diagnosis.fix-remove", path, object)
-                    : Text.of("diagnosis.fix-set", path, object, shown));
+    Text text =
+        value.isMissingNode()
+            ? Text.of("diagnosis.fix-remove", path, object)
+            : Text.of("diagnosis.fix-set", path, object, shown);
+    if (earlier.isPresent()) {
+      text = Text.of("diagnosis.fix-put-back", path, object, shown);
+    }
+    ProposedFix fix = ofField(object, pointer, value, text);
     fix.known = earlier.isPresent();
     return fix;
   }
@@ -145,11 +141,8 @@ public final class ProposedFix {
   }
 
   public static ProposedFix restart(Workload workload, List<Pod> pods) {
-    ProposedFix fix =
-        new ProposedFix(
-            Fix.Action.RESTART,
-            workload.resource(),
-            Text.of("diagnosis.fix-restart", workload, Phrases.some(pods)));
+    Text text = Text.of("diagnosis.fix-restart", workload, Phrases.some(pods));
+    ProposedFix fix = new ProposedFix(Fix.Action.RESTART, workload.resource(), text);
     fix.names = pods.stream().map(Pod::name).limit(50).toList();
     return fix;
   }
@@ -160,11 +153,8 @@ public final class ProposedFix {
   }
 
   public static ProposedFix removeTaint(List<ApiObject> nodes, String taint) {
-    ProposedFix fix =
-        ofNodes(
-            Fix.Action.REMOVE_TAINT,
-            nodes,
-            Text.of("diagnosis.fix-untaint", taint, Phrases.some(nodes)));
+    Text text = Text.of("diagnosis.fix-untaint", taint, Phrases.some(nodes));
+    ProposedFix fix = ofNodes(Fix.Action.REMOVE_TAINT, nodes, text);
     fix.field = taint;
     return fix;
   }
@@ -185,51 +175,40 @@ public final class ProposedFix {
       Workload workload, String container, String limit, long least) {
     String raised =
         Math.max(least, (long) Math.ceil(ApiFields.quantity(limit) * 1.5 / (1 << 20))) + "Mi";
-    ProposedFix fix =
-        new ProposedFix(
-            Fix.Action.RAISE_MEMORY, workload.resource(), Text.of("diagnosis.fix-memory", raised));
-    fix.container = container;
-    fix.before = limit;
-    fix.after = raised;
-    return fix;
+    Text text = Text.of("diagnosis.fix-memory", raised);
+    return new ProposedFix(Fix.Action.RAISE_MEMORY, workload.resource(), text)
+        .ofLimit(container, limit, raised);
   }
 
   /** To twice as much. */
   public static ProposedFix raiseCpu(Workload workload, String container, String limit) {
     String raised = Unit.CORES.shown(ApiFields.quantity(limit) * 2);
-    ProposedFix fix =
-        new ProposedFix(
-            Fix.Action.RAISE_CPU, workload.resource(), Text.of("diagnosis.fix-cpu", limit, raised));
-    fix.container = container;
-    fix.before = limit;
-    fix.after = raised;
-    return fix;
+    Text text = Text.of("diagnosis.fix-cpu", limit, raised);
+    return new ProposedFix(Fix.Action.RAISE_CPU, workload.resource(), text)
+        .ofLimit(container, limit, raised);
+  }
+
+  private ProposedFix ofLimit(String limited, String limit, String raised) {
+    container = limited;
+    before = limit;
+    after = raised;
+    return this;
   }
 
   /** To a count that it never had, so that it is a suggestion. */
   public static ProposedFix addReplicas(Workload workload, long replicas) {
-    ProposedFix fix =
-        new ProposedFix(
-            Fix.Action.SET_FIELD,
-            workload.resource(),
-            Text.of("diagnosis.fix-replicas", workload, workload.desired(), replicas));
-    fix.field = "/spec/replicas";
-    fix.before = workload.resource().at(fix.field).toString();
-    fix.after = String.valueOf(replicas);
-    return fix;
+    Text text = Text.of("diagnosis.fix-replicas", workload, workload.desired(), replicas);
+    return ofField(workload.resource(), "/spec/replicas", LongNode.valueOf(replicas), text);
   }
 
   /** Restores an autoscaler's earlier maximum if that was higher, or else adds half. */
   public static ProposedFix raiseMaximum(ApiObject scaler) {
     String field = "/spec/maxReplicas";
     JsonNode raised = LongNode.valueOf(Math.ceilDiv(scaler.number(field) * 3, 2));
+    Text text = Text.of("diagnosis.fix-set", "spec.maxReplicas", scaler, raised.toString());
     return Writes.earlier(scaler, field).map(JsonNode::asLong).orElse(0L) > scaler.number(field)
         ? restore(scaler, field, raised)
-        : ofField(
-            scaler,
-            field,
-            raised,
-            Text.of("diagnosis.fix-set", "spec.maxReplicas", scaler, raised.toString()));
+        : ofField(scaler, field, raised, text);
   }
 
   public static ProposedFix growVolume(ApiObject claim) {
@@ -262,13 +241,8 @@ public final class ProposedFix {
    * The change takes effect only in new pods, or the controller would wait minutes to try again.
    */
   public ProposedFix thenRestart(Workload workload) {
-    if (action != Fix.Action.MANUAL
-        && workload
-            .resource()
-            .namespace()
-            .equals(namespace.isEmpty() ? workload.namespace() : namespace)
-        && !workload.isJob()
-        && !workload.resource().is("Pod")) {
+    boolean inItsNamespace = namespace.isEmpty() || namespace.equals(workload.namespace());
+    if (action != Fix.Action.MANUAL && inItsNamespace && !workload.runsOnce()) {
       thenRestart = workload.resource().id();
     }
     return this;

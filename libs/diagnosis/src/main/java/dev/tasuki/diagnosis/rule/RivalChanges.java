@@ -1,10 +1,7 @@
 package dev.tasuki.diagnosis.rule;
 
-import dev.tasuki.diagnosis.change.ChangedWords;
-import dev.tasuki.diagnosis.change.Difference;
 import dev.tasuki.diagnosis.change.TemplateFields;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
-import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.errors.AtFault;
 import dev.tasuki.diagnosis.log.ErrorKind;
 import dev.tasuki.diagnosis.path.ErrorLine;
@@ -49,7 +46,7 @@ public record RivalChanges(
             .because(Phrases.released(situation, workload, release, TemplateFields.ANY));
     return pointAt(edit)
         ? suspect.because(Text.of("diagnosis.release-reveals", edit.source()))
-        : suspect.advise(Text.of("diagnosis.edit-or-release", edit.source(), workload));
+        : suspect.rivalled(Text.of("diagnosis.edit-or-release", edit.source(), workload));
   }
 
   /** Withdraws the rollback if something that the workload calls has changed too. */
@@ -62,19 +59,17 @@ public record RivalChanges(
             .map(ErrorLine::since)
             .min(Comparator.naturalOrder())
             .orElse(situation.now());
-    return situation.calls(workload).stream()
-        .flatMap(call -> situation.backends(call).stream())
-        .filter(backend -> !backend.equals(workload))
+    return situation.callees(workload).stream()
         .flatMap(backend -> RecentChange.of(situation, backend))
         .filter(
             change -> change.at().isAfter(release.at().minus(NEAR)) && change.at().isBefore(began))
         .findFirst()
-        .map(change -> blamed.because(change.text()).advise(Text.of("diagnosis.several-changes")))
+        .map(change -> blamed.because(change.text()).rivalled(Text.of("diagnosis.several-changes")))
         .orElse(blamed);
   }
 
   private boolean pointAtTheRelease() {
-    return name(release.differences())
+    return ErrorLine.name(errors, release.differences())
         || (release.touches(TemplateFields.IMAGE)
             && errors.stream()
                 .anyMatch(error -> error.namesACause() && error.isFaultOf(AtFault.PROGRAM)));
@@ -83,12 +78,7 @@ public record RivalChanges(
   private boolean pointAt(ConfigEdit edit) {
     return edit.source().is("Secret")
         ? errors.stream().anyMatch(error -> error.kind() == ErrorKind.CREDENTIALS)
-        : name(Writes.drift(edit.source()));
-  }
-
-  private boolean name(List<Difference> differences) {
-    ChangedWords words = new ChangedWords(differences);
-    return errors.stream().anyMatch(error -> words.areIn(error.text()));
+        : ErrorLine.name(errors, edit.differences());
   }
 
   private boolean ranWith(ConfigEdit edit) {

@@ -90,11 +90,8 @@ public record WorkedWithout(Situation situation, Instant imposed, Duration margi
     return situation
         .cluster()
         .events(deployment)
-        .anyMatch(
-            event ->
-                event.is("ScalingReplicaSet")
-                    && !event.at().isBefore(imposed)
-                    && event.message().contains(words));
+        .filter(event -> event.is("ScalingReplicaSet") && !event.at().isBefore(imposed))
+        .anyMatch(event -> event.message().contains(words));
   }
 
   private boolean hadPodThatIsGone(Workload workload) {

@@ -52,6 +52,11 @@ public final class ApiFields {
     return list(node).stream().map(JsonNode::asText).toList();
   }
 
+  /** The name of each item of a list. */
+  public static List<String> names(JsonNode node) {
+    return list(node).stream().map(one -> one.path("name").asText()).toList();
+  }
+
   public static SortedMap<String, String> map(JsonNode node) {
     SortedMap<String, String> map = new TreeMap<>();
     node.properties().forEach(field -> map.put(field.getKey(), field.getValue().asText()));

@@ -161,6 +161,12 @@ public final class ApiObject {
         .findFirst();
   }
 
+  /** When any of its conditions last changed; the epoch if it has none. */
+  Instant lastTransition() {
+    return ApiFields.latest(
+        at("/status").findValues("lastTransitionTime").stream().map(ApiFields::time));
+  }
+
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof ApiObject resource && key.equals(resource.key);

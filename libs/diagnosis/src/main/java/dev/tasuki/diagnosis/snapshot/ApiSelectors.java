@@ -23,16 +23,13 @@ public final class ApiSelectors {
   /** Whether a node fits one of the terms of a required node affinity, if there is one. */
   public static boolean admits(JsonNode required, ApiObject node) {
     List<JsonNode> terms = ApiFields.list(required.path("nodeSelectorTerms"));
-    return terms.isEmpty()
-        || terms.stream()
-            .anyMatch(
-                term ->
-                    LabelSelectors.fits(term, node.labels())
-                        && ApiFields.list(term.path("matchFields")).stream()
-                            .allMatch(
-                                rule ->
-                                    LabelSelectors.holds(
-                                        rule, Map.of("metadata.name", node.name()))));
+    return terms.isEmpty() || terms.stream().anyMatch(term -> fits(term, node));
+  }
+
+  private static boolean fits(JsonNode term, ApiObject node) {
+    return LabelSelectors.fits(term, node.labels())
+        && ApiFields.list(term.path("matchFields")).stream()
+            .allMatch(rule -> LabelSelectors.holds(rule, Map.of("metadata.name", node.name())));
   }
 
   /** The terms of a required node affinity, as users write selectors. */

@@ -72,6 +72,35 @@ public final class Cluster {
         .filter(one -> one.is(kind));
   }
 
+  /** Absent if it has none, or if that was not read. */
+  public Optional<ApiObject> node(Pod pod) {
+    return find("Node", "", pod.node());
+  }
+
+  /** The claims that a pod mounts, as far as they were read. */
+  public Stream<ApiObject> claims(ApiObject pod) {
+    return new Pod(pod)
+        .claimNames()
+        .flatMap(name -> find("PersistentVolumeClaim", pod.namespace(), name).stream());
+  }
+
+  /** The volumes that those claims are bound to. */
+  public Stream<ApiObject> volumes(ApiObject pod) {
+    return claims(pod)
+        .flatMap(claim -> find("PersistentVolume", "", claim.text("/spec/volumeName")).stream());
+  }
+
+  public Stream<ApiObject> autoscalers(Workload workload) {
+    return autoscalersByName(workload)
+        .filter(one -> workload.resource().is(one.text("/spec/scaleTargetRef/kind")));
+  }
+
+  /** Also those whose target has the workload's name and another kind. */
+  public Stream<ApiObject> autoscalersByName(Workload workload) {
+    return all("HorizontalPodAutoscaler", workload.namespace())
+        .filter(one -> one.text("/spec/scaleTargetRef/name").equals(workload.resource().name()));
+  }
+
   /** The latest first. */
   public Stream<ApiEvent> events(String namespace) {
     return events.computeIfAbsent(namespace, this::sortedEvents).stream();
@@ -127,5 +156,14 @@ public final class Cluster {
     return snapshot.logs().getOrDefault(pod.log(container, previous).key(), List.of()).stream()
         .filter(event -> event.role() == role)
         .toList();
+  }
+
+  /** The requests that a container has served, and its regular lines that are no errors. */
+  public Stream<LogEvent> work(Pod pod, Container container) {
+    return Stream.concat(
+            log(pod, container, false).stream()
+                .filter(one -> one.answers().filter(all -> all.status() < 400).isPresent()),
+            log(pod, container, false, LogEvent.Role.REMARK).stream())
+        .filter(one -> one.count() >= 3 && one.since().plusSeconds(10).isBefore(one.at()));
   }
 }

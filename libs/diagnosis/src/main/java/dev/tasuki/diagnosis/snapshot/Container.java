@@ -13,6 +13,10 @@ public record Container(JsonNode spec, JsonNode status, boolean init) {
     return spec.path("name").asText();
   }
 
+  public String image() {
+    return spec.path("image").asText();
+  }
+
   public boolean ready() {
     return status.path("ready").asBoolean();
   }
@@ -38,7 +42,7 @@ public record Container(JsonNode spec, JsonNode status, boolean init) {
     return status.at("/state/waiting/reason").asText();
   }
 
-  boolean starting() {
+  public boolean starting() {
     return Set.of("PodInitializing", "ContainerCreating").contains(waiting());
   }
 
@@ -62,15 +66,14 @@ public record Container(JsonNode spec, JsonNode status, boolean init) {
     return end().map(end -> ApiFields.time(end.path("finishedAt"))).orElse(Instant.EPOCH);
   }
 
+  /** A field of its last end, such as {@code reason}; empty if it never ended. */
+  public String endField(String name) {
+    return end().map(end -> end.path(name).asText()).orElse("");
+  }
+
   public boolean outOfMemory() {
-    return end()
-        .filter(
-            end ->
-                end.path("reason").asText().equals("OOMKilled")
-                    || end.path("message")
-                        .asText()
-                        .matches("(?s).*(OOM-killed|cannot allocate memory).*"))
-        .isPresent();
+    return endField("reason").equals("OOMKilled")
+        || endField("message").matches("(?s).*(OOM-killed|cannot allocate memory).*");
   }
 
   /** When it last started; the epoch if it never did. */
@@ -96,5 +99,14 @@ public record Container(JsonNode spec, JsonNode status, boolean init) {
       return 4;
     }
     return running() ? 3 : 1;
+  }
+
+  /** How long after its start a probe of this kind gives up; zero if it has none. */
+  public Duration patience(String kind) {
+    JsonNode probe = spec.path(kind + "Probe");
+    long failures =
+        probe.path("periodSeconds").asLong(10) * probe.path("failureThreshold").asLong(3);
+    return Duration.ofSeconds(
+        probe.isObject() ? probe.path("initialDelaySeconds").asLong() + failures : 0);
   }
 }

@@ -102,9 +102,8 @@ public record CustomResource(ApiObject resource) {
 
   /** Its most telling bad condition, or else a phase of failure. Work in progress is neither. */
   public Optional<Complaint> complaint() {
-    List<JsonNode> conditions = resource.list("/status/conditions");
     Optional<Complaint> ofCondition =
-        conditions.stream()
+        resource.list("/status/conditions").stream()
             .filter(CustomResource::isBad)
             .map(
                 one ->
@@ -120,13 +119,7 @@ public record CustomResource(ApiObject resource) {
       return ofCondition;
     }
     return Optional.of(
-        new Complaint(
-            phase(),
-            "",
-            resource.text("/status/message"),
-            ApiFields.latest(
-                resource.at("/status").findValues("lastTransitionTime").stream()
-                    .map(ApiFields::time))));
+        new Complaint(phase(), "", resource.text("/status/message"), resource.lastTransition()));
   }
 
   private static boolean isBad(JsonNode condition) {

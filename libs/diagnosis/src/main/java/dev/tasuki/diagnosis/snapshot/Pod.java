@@ -22,11 +22,8 @@ public record Pod(ApiObject resource) {
   public String workload() {
     String owner = resource.owner();
     boolean ofRollout = resource.labels().containsKey("rollouts-pod-template-hash");
-    String hash =
-        "-"
-            + resource
-                .labels()
-                .getOrDefault(ofRollout ? "rollouts-pod-template-hash" : "pod-template-hash", "");
+    String label = ofRollout ? "rollouts-pod-template-hash" : "pod-template-hash";
+    String hash = "-" + resource.labels().getOrDefault(label, "");
     if (owner.startsWith("ReplicaSet/") && owner.endsWith(hash)) {
       return (ofRollout ? "Rollout" : "Deployment")
           + owner.substring(owner.indexOf('/'), owner.length() - hash.length());
@@ -37,6 +34,10 @@ public record Pod(ApiObject resource) {
   /** Empty while it has none. */
   public String node() {
     return resource.text("/spec/nodeName");
+  }
+
+  public Stream<String> claimNames() {
+    return resource.at("/spec/volumes").findValuesAsText("claimName").stream();
   }
 
   public boolean ready() {
@@ -67,11 +68,7 @@ public record Pod(ApiObject resource) {
     Instant last = ApiFields.latest(containers().stream().map(Container::ended));
     return last.isAfter(Instant.EPOCH)
         ? last
-        : ApiFields.latest(
-            Stream.concat(
-                Stream.of(resource.created()),
-                resource.at("/status").findValues("lastTransitionTime").stream()
-                    .map(ApiFields::time)));
+        : ApiFields.latest(Stream.of(resource.created(), resource.lastTransition()));
   }
 
   public boolean evicted() {

@@ -2,12 +2,12 @@ package dev.tasuki.diagnosis.snapshot;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.values.json.Json;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Infers the owners of ReplicaSets whose kind is not read, such as Argo Rollouts, from what they
@@ -21,16 +21,12 @@ final class ReplicaSetOwners {
   }
 
   static List<ApiObject> in(Cluster cluster) {
-    Map<String, List<ApiObject>> byOwner = new TreeMap<>();
-    cluster
-        .all("ReplicaSet")
-        .filter(ReplicaSetOwners::hasUnknownOwner)
-        .forEach(
-            set ->
-                byOwner
-                    .computeIfAbsent(set.namespace() + "/" + set.owner(), _ -> new ArrayList<>())
-                    .add(set));
-    return byOwner.values().stream().map(ReplicaSetOwners::ownerOf).toList();
+    Map<String, List<ApiObject>> byOwner =
+        cluster
+            .all("ReplicaSet")
+            .filter(ReplicaSetOwners::hasUnknownOwner)
+            .collect(Collectors.groupingBy(set -> set.namespace() + "/" + set.owner()));
+    return new TreeMap<>(byOwner).values().stream().map(ReplicaSetOwners::ownerOf).toList();
   }
 
   private static ApiObject ownerOf(List<ApiObject> sets) {

@@ -1,6 +1,7 @@
 package dev.tasuki.diagnosis.snapshot;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,11 @@ public record Workload(ApiObject resource, List<Pod> pods) {
     return resource.is("Job");
   }
 
+  /** It is a Job or a single pod, which no rollout or restart replaces. */
+  public boolean runsOnce() {
+    return isJob() || resource.is("Pod");
+  }
+
   /** Metadata and spec of its pods. */
   public JsonNode template() {
     return resource.is("Pod") ? resource.json() : resource.at("/spec/template");
@@ -99,6 +105,19 @@ public record Workload(ApiObject resource, List<Pod> pods) {
 
   public List<Pod> ready() {
     return pods.stream().filter(pod -> pod.live() && pod.ready()).toList();
+  }
+
+  public Stream<Container> liveContainers() {
+    return live().stream().flatMap(pod -> pod.containers().stream());
+  }
+
+  /** When a container of a live pod last started; the epoch if none did. */
+  public Instant lastStart() {
+    return ApiFields.latest(liveContainers().map(Container::started));
+  }
+
+  public boolean isScaledToZero() {
+    return resource.at("/spec/replicas").asLong(1) == 0;
   }
 
   public long desired() {

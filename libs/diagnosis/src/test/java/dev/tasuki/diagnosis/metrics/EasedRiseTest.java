@@ -3,6 +3,7 @@ package dev.tasuki.diagnosis.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +22,8 @@ class EasedRiseTest {
             "",
             20,
             times,
-            times.stream().map(time -> time < 120 ? 0.005 : time < 300 ? 1.8 : lately).toList());
+            times.stream().map(time -> time < 120 ? 0.005 : time < 300 ? 1.8 : lately).toList(),
+            Map.of());
 
     assertThat(Rise.in(latency, latency.end()).orElseThrow().over()).isEqualTo(over);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,7 +32,8 @@ class TrendSlopeTest {
             "",
             0,
             times,
-            times.stream().map(time -> 1e9 - 1000 * time).toList());
+            times.stream().map(time -> 1e9 - 1000 * time).toList(),
+            Map.of());
 
     assertThat(Trend.in(free, free.end()).orElseThrow().perSecond())
         .isCloseTo(-1000, withinPercentage(1));

@@ -8,6 +8,7 @@ import dev.tasuki.runbook.expression.AlterationTracer;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.values.type.ValueType;
@@ -37,6 +38,9 @@ public record Keeping(
     Optional<Alterations> altered) {
   /** The key of the {@link #forUndo} fields in a reduced answer. They stay plain JSON. */
   public static final String FOR_UNDO = "$undo";
+
+  /** The key of the {@link ListedCause}s in the reduced answer of a diagnosis. */
+  public static final String CAUSES = "$causes";
 
   public Keeping {
     keep = Collections.unmodifiableSortedMap(new TreeMap<>(keep));
@@ -68,6 +72,10 @@ public record Keeping(
    */
   public ActionAnswer reduce(ActionAnswer answer, ValueType type) {
     SortedMap<String, Object> kept = essential(answer.output());
+    if (ListedCause.isDiagnosis(type)) {
+      ListedCause.in(answer)
+          .ifPresent(it -> kept.put(CAUSES, it.stream().map(Json::tree).toList()));
+    }
     Alterations ofUndo =
         forUndo.isEmpty() ? Alterations.NONE : answer.alterations().under(FOR_UNDO);
     try {

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param since when its first alert began
  * @param object at fault, with its namespace; without a named cause, what the run is about
  * @param cause in one line; empty while the run is still looking
+ * @param basis why that cause is believed
  * @param fixes what can be started next, each with its title; empty while a fix is under way
  * @param fixRun the latest run that was started to fix it
  * @param headline the failure: its named cause, or else what its alert says
@@ -28,6 +29,7 @@ public record OpenFailure(
     String object,
     String harm,
     String cause,
+    Optional<String> basis,
     List<FixOffer> fixes,
     Optional<RunSummary> fixRun,
     Optional<String> headline,

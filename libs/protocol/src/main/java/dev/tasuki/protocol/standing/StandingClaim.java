@@ -14,13 +14,15 @@ import java.util.Optional;
  * @param request the digest of the approval request that the run would open
  * @param attended whether a step was held or a form was given out, which no standing approval
  *     covers
+ * @param doubt why the run's diagnoses confirm no cause, which rules one out too
  */
 public record StandingClaim(
     RunReference run,
     GateRequest gate,
     String request,
     List<BoundedChange> changes,
-    boolean attended) {
+    boolean attended,
+    Optional<Text> doubt) {
   /**
    * The worker's answer.
    *

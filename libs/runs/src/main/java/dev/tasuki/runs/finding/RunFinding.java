@@ -77,6 +77,7 @@ public record RunFinding(
    * @param kind as the diagnosis calls it, such as {@code crash}. It begins with {@code aws} for a
    *     resource of AWS, and with {@code runbook:} if a runbook has stated the cause
    * @param evidence such as log lines with their counts, and the commit
+   * @param basis why it is believed, in one line
    * @param fix in words, or instructions
    * @param before the present value of what the fix would change
    */
@@ -88,6 +89,7 @@ public record RunFinding(
       String container,
       @BothLanguages Text summary,
       @BothLanguages List<Text> evidence,
+      @BothLanguages Optional<Text> basis,
       @BothLanguages Text fix,
       String before,
       String after) {
@@ -157,8 +159,8 @@ public record RunFinding(
   }
 
   /**
-   * The harm and the first cause, for the run of a fix. That run works out the values of its change
-   * anew, so they are left out.
+   * The harm and the first cause, for the run of a fix. That run works out the basis and the values
+   * of its change anew, so they are left out.
    */
   public Optional<RunFinding> forItsFix() {
     if (causes.isEmpty()) {
@@ -174,6 +176,7 @@ public record RunFinding(
             it.container(),
             it.summary(),
             it.evidence(),
+            Optional.empty(),
             it.fix(),
             "",
             "");

@@ -4,6 +4,7 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.FixOrigin;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * @param object at fault, with its namespace
  * @param cause the likeliest, or else how the diagnosis has ended
  * @param named whether a rule has named that cause
+ * @param basis why that cause is believed; empty if the run's result or request quotes it
  * @param advice what would fix it, or what to do by hand
  * @param change the value that the fix would replace, and the new one
  * @param remark what the run says beyond its diagnosis
@@ -37,6 +39,7 @@ public record FindingCard(
     String cause,
     boolean named,
     List<String> evidence,
+    String basis,
     String advice,
     Optional<ValueChange> change,
     String remark,
@@ -95,6 +98,11 @@ public record FindingCard(
                 .map(it -> it.in(language))
                 .filter(it -> !harm.contains(it))
                 .toList(),
+            first
+                .flatMap(RunFinding.FoundFault::basis)
+                .filter(it -> !isQuoted(it, run))
+                .map(it -> it.in(language))
+                .orElse(""),
             first.map(it -> it.fix().in(language)).orElse(""),
             first
                 .filter(it -> !it.before().equals(it.after()))
@@ -126,6 +134,14 @@ public record FindingCard(
         && run.leftOpen().isEmpty()
         && (run.state() == RunState.HANDED_OVER
             || (run.start().mode() == Mode.DIAGNOSE && run.state() == RunState.DONE));
+  }
+
+  /** Whether a text that is shown beside the card has the line, as a diagnosis's paragraph does. */
+  private static boolean isQuoted(Text line, RunView run) {
+    return Stream.concat(
+            run.open().approvals().stream().map(OpenApproval::ask),
+            Stream.of(tellsResult(run) ? "" : run.result().english()))
+        .anyMatch(it -> it.contains(line.english()) || it.contains(line.in(Locale.JAPANESE)));
   }
 
   private static boolean foundNothing(RunView run) {

@@ -35,6 +35,7 @@ public final class FindingRows {
     add(past ? "view.finding.past-harm" : "view.finding.harm", List.of(card.harm()));
     add(card.named() ? "view.finding.cause" : "view.finding.result", List.of(card.cause()));
     add("view.finding.evidence", card.evidence());
+    add("view.finding.basis", List.of(card.basis()));
     add("view.finding.route", List.of(String.join(" → ", card.route())));
     add("view.finding.advice", List.of(card.advice(), card.change().map(this::change).orElse("")));
     add("view.finding.others", card.otherCauses());

@@ -44,6 +44,7 @@ class FindingCardTest {
                 "app",
                 both("Deployment/api crashes with api:1.8. It began at noon."),
                 List.of(both("POST /cart fails."), both("Its log says so.")),
+                Optional.of(both("It began with the failures.")),
                 both("Roll it back."),
                 "1.8",
                 "1.7")),
@@ -139,6 +140,26 @@ class FindingCardTest {
     assertThat(card.commands())
         .containsExactly(
             "kubectl describe Deployment/api -n shop", "kubectl logs api-1 -c app -n shop");
+  }
+
+  @Test
+  void theBasisIsLeftOutOnlyIfTheResultBesideTheCardQuotesIt() {
+    String basis = "It began with the failures.";
+    Map<String, Object> found = Map.of("finding", finding("api-1"));
+
+    assertThat(card(basis, "api-1").basis()).isEqualTo(basis);
+    assertThat(FindingCard.of(ended(Mode.EXECUTE, RunState.DENIED, "No.", found), Locale.JAPANESE))
+        .map(FindingCard::basis)
+        .contains("和 " + basis);
+    assertThat(FindingCard.of(ended(Mode.EXECUTE, RunState.REFUSED, basis, found), Locale.ENGLISH))
+        .map(FindingCard::basis)
+        .contains("");
+  }
+
+  /** An older worker could not verify a signed start that has the field. */
+  @Test
+  void theStartOfAFixHasNoBasis() {
+    assertThat(Json.write(finding("api-1").forItsFix())).doesNotContain("basis");
   }
 
   @Test

@@ -122,6 +122,7 @@ class FinishedDiagnosisTest {
             "app",
             Text.translated("Revision 4 crashes.", "リビジョン 4 がクラッシュしています。"),
             List.of(Text.translated("12 × \u001b[2Jpanic", "")),
+            Optional.of(Text.translated("It began with the failures.", "障害と同時に始まりました。")),
             Text.translated("A fix would roll back.", ""),
             "4",
             "3");
@@ -150,6 +151,7 @@ class FinishedDiagnosisTest {
       Impact     35% of requests fail.
       Cause      Revision 4 crashes.
       Evidence   12 × \uFFFD[2Jpanic
+      Basis      It began with the failures.
       Route      Service/api → Deployment/api
       Advice     A fix would roll back.
                  4 → 3
@@ -160,7 +162,9 @@ class FinishedDiagnosisTest {
       Next       ./tasuki fix 7f3ak29q5d   (Roll back api)
       """)
         .doesNotContain(paragraph.english());
-    assertThat(text(view, Locale.JAPANESE)).containsPattern("原因 +リビジョン 4 が");
+    assertThat(text(view, Locale.JAPANESE))
+        .containsPattern("原因 +リビジョン 4 が")
+        .containsPattern("裏付け +障害と同時に");
   }
 
   @ParameterizedTest

@@ -52,7 +52,8 @@ public record FindingLines(RunView view, FindingCard card, Locale language) {
         Stream.of(
             line("alert", card.alert(), LONGEST),
             line("harm", card.harm(), LONGEST),
-            cause(card.named() ? card.causeInOneLine() : card.cause(), LONGEST_IN_REQUEST)));
+            cause(card.named() ? card.causeInOneLine() : card.cause(), LONGEST_IN_REQUEST),
+            line("basis", card.basis(), LONGEST_IN_REQUEST)));
   }
 
   /** For the message of a run. */
@@ -93,6 +94,7 @@ public record FindingLines(RunView view, FindingCard card, Locale language) {
     lines.add(line(RunFailure.isPast(view) ? "past-harm" : "harm", card.harm(), LONGEST));
     lines.add(cause(card.cause(), LONGEST_PARAGRAPH));
     card.evidence().stream().limit(most).forEach(it -> lines.add(new Line("", it, LONGEST)));
+    lines.add(line("basis", card.basis(), LONGEST_IN_REQUEST));
     if (view.changeCount() == 0) {
       lines.add(line("advice", card.advice(), LONGEST_IN_REQUEST));
     }

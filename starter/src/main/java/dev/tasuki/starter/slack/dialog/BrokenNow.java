@@ -108,7 +108,7 @@ record BrokenNow(
             SlackText.line(what, LONGEST),
             SlackText.line(failure.run().target(), 100),
             SlackText.date(failure.since())));
-    Stream.of(failure.harm(), failure.cause())
+    Stream.of(failure.harm(), failure.cause(), failure.basis().orElse(""))
         .filter(it -> !it.isEmpty())
         .forEach(it -> lines.add(SlackText.said(it, LONGEST)));
     if (failure.fixRun().isPresent()) {

@@ -71,6 +71,7 @@ final class InboxPageTest {
   void aRowSaysItsFailureOnceAndPromisesAChangeOnlyForAFix() {
     assertThat(page(List.of(offering("workload-diagnose")), List.of()))
         .containsOnlyOnce(CAUSE)
+        .containsOnlyOnce("Basis: It began with the &lt;failures&gt;.")
         .contains("ApiErrors ×2", "what will change")
         .doesNotContain("Find out why");
     assertThat(page(List.of(offering("incident-initial-response")), List.of()))
@@ -104,6 +105,7 @@ final class InboxPageTest {
         "shop/Deployment/api",
         "GET / answers 502.",
         CAUSE,
+        Optional.of("It began with the <failures>."),
         List.of(new FixOffer(0, runbook, new TreeMap<>(), Optional.empty())),
         Optional.empty(),
         Optional.of(CAUSE),

@@ -182,7 +182,8 @@ final class EveryEntryAgreesTest {
                 .toList(),
             LongStream.rangeClosed(-120, 0)
                 .mapToObj(step -> Math.max(7, 23 + step / 2.0) * (1 << 20))
-                .toList());
+                .toList(),
+            Map.of());
     Snapshot leaking =
         new Snapshot(
             now,

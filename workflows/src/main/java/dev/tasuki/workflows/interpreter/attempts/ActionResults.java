@@ -12,6 +12,7 @@ import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.parts.StoredEvidence;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.CauseDoubts;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.ServiceCall;
@@ -61,6 +62,7 @@ final class ActionResults {
       run.ends.fail(node, RunbookError.EXPRESSION_INVALID, answer.flawText(), StepState.FAILED);
       return;
     }
+    new CauseDoubts(run).answered(node, answer);
     if (!answer.kept() && !node.aside()) {
       KeptFindings.take(run, node.action().action(), answer.output());
     }
@@ -168,6 +170,7 @@ final class ActionResults {
   private static SortedMap<String, Object> named(SortedMap<String, Object> kept) {
     SortedMap<String, Object> named = new TreeMap<>(kept);
     named.remove(Keeping.FOR_UNDO);
+    named.remove(Keeping.CAUSES);
     return named;
   }
 

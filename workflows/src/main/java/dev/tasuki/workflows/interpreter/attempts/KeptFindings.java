@@ -149,6 +149,7 @@ final class KeptFindings {
         "",
         text(cause.path("summary")),
         each(cause, "evidence").map(KeptFindings::text).toList(),
+        Optional.empty(),
         text(cause.path("advice")),
         cause.path("before").asText(),
         cause.path("after").asText());
@@ -167,6 +168,7 @@ final class KeptFindings {
             .map(KeptFindings::text)
             .distinct()
             .toList(),
+        Optional.of(text(cause.path("basis"))).filter(basis -> !basis.equals(NOTHING)),
         text(fix.path("text")),
         ShortText.of(fix.path("before").asText(), LONGEST_VALUE),
         ShortText.of(fix.path("after").asText(), LONGEST_VALUE));

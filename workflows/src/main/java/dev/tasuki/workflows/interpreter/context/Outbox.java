@@ -139,12 +139,13 @@ public class Outbox {
       PinnedRunbook runbook,
       boolean await,
       String summary,
-      Alterations alteredParameters) {
+      Alterations alteredParameters,
+      Optional<Text> doubt) {
     memory.children.add(start.workflowId());
     String id = enter(path, Purpose.CHILD, start.workflowId(), Optional.empty(), "");
     orders.add(
         new RunOrder.StartChild(
-            id, start, runbook, await, cut(summary, SUMMARY_CHARACTERS), alteredParameters));
+            id, start, runbook, await, cut(summary, SUMMARY_CHARACTERS), alteredParameters, doubt));
     return id;
   }
 

@@ -13,6 +13,7 @@ import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.changes.Try;
+import dev.tasuki.workflows.interpreter.context.CauseDoubts;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Receivers;
 import dev.tasuki.workflows.interpreter.context.Run;
@@ -134,12 +135,25 @@ public final class Gatekeeper {
     List<Text> differences =
         approvals.differences(gate, node, run.step(node).inputs.values(), Optional.empty());
     Optional<Text> old =
-        approvals.tooOld(gate).or(() -> StandingClaims.whyNoLonger(run, run.gate(gate)));
+        approvals.tooOld(gate).or(() -> StandingClaims.whyNoLonger(run, run.gate(gate), node));
     if (!differences.isEmpty() || old.isPresent()) {
       ask(gate, node, old.map(List::of).orElse(differences));
       return false;
     }
     return true;
+  }
+
+  /**
+   * Whether a step that is bound to a standing approval has to pass {@link #confirmInputs} again.
+   * Its premise and guards are read after that check, and may diagnose.
+   */
+  public boolean isInDoubt(Node node) {
+    return run.step(node)
+            .tries
+            .approval()
+            .flatMap(it -> run.gate(run.tree.node(it.gate())).standing(it.revision()))
+            .isPresent()
+        && new CauseDoubts(run).about(node).isPresent();
   }
 
   /** Like {@link #confirmInputs}, for a preview's facts. A match binds the step to the approval. */

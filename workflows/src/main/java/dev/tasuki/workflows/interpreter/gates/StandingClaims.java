@@ -3,8 +3,10 @@ package dev.tasuki.workflows.interpreter.gates;
 import dev.tasuki.protocol.standing.StandingClaim;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runs.standing.BoundedChange;
+import dev.tasuki.runs.standing.StandingProof;
 import dev.tasuki.runs.standing.StandingTerms;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.CauseDoubts;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.ServiceCall;
@@ -43,7 +45,12 @@ record StandingClaims(Run run, Approvals approvals, GateReviews reviews) {
         ServiceCall.GATE_STANDING,
         digest,
         new StandingClaim(
-            run.reference, approvals.gateRequest(node), digest, changes, isAttended(run)),
+            run.reference,
+            approvals.gateRequest(node),
+            digest,
+            changes,
+            isAttended(run),
+            new CauseDoubts(run).about(node)),
         "standing approval for " + run.templates.label(node));
     return true;
   }
@@ -99,17 +106,19 @@ record StandingClaims(Run run, Approvals approvals, GateReviews reviews) {
   }
 
   /**
-   * Present if a form or a hold has followed a pass under a standing approval. What a responder
-   * enters or skips there can steer the remaining changes, so those need approvers.
+   * Present if a form, a hold or a doubt about the cause has followed a pass under a standing
+   * approval. What a responder enters or skips can steer the remaining changes, so those need
+   * approvers.
    */
-  static Optional<Text> whyNoLonger(Run run, GateMemory gate) {
-    return gate.standing(gate.revision)
-        .filter(_ -> isAttended(run))
-        .map(
-            proof ->
-                Text.of(
-                    "standing.outside",
-                    proof.request().body().id(),
-                    Text.of("standing.outside.attended")));
+  static Optional<Text> whyNoLonger(Run run, GateMemory gate, Node node) {
+    Optional<StandingProof> proof = gate.standing(gate.revision);
+    if (proof.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Text> why =
+        isAttended(run)
+            ? Optional.of(Text.of("standing.outside.attended"))
+            : new CauseDoubts(run).about(node);
+    return why.map(it -> Text.of("standing.outside", proof.get().request().body().id(), it));
   }
 }

@@ -57,7 +57,8 @@ public sealed interface Event {
       SortedMap<String, Object> outputs,
       List<String> left,
       Alterations alteredOutputs,
-      Optional<String> caveat)
+      Optional<String> caveat,
+      Optional<Text> doubt)
       implements Event {
     public ChildEnded(
         String id,
@@ -67,7 +68,16 @@ public sealed interface Event {
         SortedMap<String, Object> outputs,
         List<String> left,
         Alterations alteredOutputs) {
-      this(id, runId, outcome, message, outputs, left, alteredOutputs, Optional.empty());
+      this(
+          id,
+          runId,
+          outcome,
+          message,
+          outputs,
+          left,
+          alteredOutputs,
+          Optional.empty(),
+          Optional.empty());
     }
   }
 

@@ -51,6 +51,7 @@ public sealed interface RunOrder {
    * came to run. {@link CancelCall} asks it to stop.
    *
    * @param await whether its end is awaited, or only its start
+   * @param doubt why the parent's diagnoses confirm no cause
    */
   record StartChild(
       String id,
@@ -58,7 +59,8 @@ public sealed interface RunOrder {
       PinnedRunbook runbook,
       boolean await,
       String summary,
-      Alterations alteredParameters)
+      Alterations alteredParameters,
+      Optional<Text> doubt)
       implements RunOrder {}
 
   /** Tells the child run of the call {@code id} to end without a rollback. */
@@ -82,6 +84,7 @@ public sealed interface RunOrder {
    *
    * @param outputs encoded by {@link Kept}; empty unless the body reached its end
    * @param left the paths of the changes that have an undo but were not undone
+   * @param doubt why the diagnoses of an unattended run confirm no cause
    */
   record Finish(
       RunState outcome,
@@ -89,6 +92,7 @@ public sealed interface RunOrder {
       SortedMap<String, Object> outputs,
       List<String> left,
       Alterations alteredOutputs,
-      Optional<String> caveat)
+      Optional<String> caveat,
+      Optional<Text> doubt)
       implements RunOrder {}
 }

@@ -110,6 +110,17 @@ public final class RunMemory {
   /** The finding of the run's diagnoses. */
   public Optional<RunFinding> finding = Optional.empty();
 
+  /**
+   * In an unattended run, why a diagnosis or a child confirms no cause, by the path of its step.
+   * The doubt of a parent is at the empty path.
+   */
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  public SortedMap<String, Text> doubts = new TreeMap<>();
+
+  /** In an unattended run, what each step has diagnosed, once it has confirmed a cause. */
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  public SortedMap<String, String> confirmed = new TreeMap<>();
+
   public Optional<RunState> outcome = Optional.empty();
   private String message = "";
   @Beside private Text messageText = Text.EMPTY;
@@ -159,6 +170,10 @@ public final class RunMemory {
 
   /** The time from which max-duration is measured. */
   public Optional<Instant> durationFrom = Optional.empty();
+
+  public void inheritDoubt(Text ofParent) {
+    doubts.put("", ofParent);
+  }
 
   public Text message() {
     return Text.beside(message, messageText);

@@ -17,6 +17,7 @@ import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
+import dev.tasuki.workflows.interpreter.context.CauseDoubts;
 import dev.tasuki.workflows.interpreter.context.LeftOpenWarnings;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
@@ -115,7 +116,11 @@ final class ChildSteps {
             child,
             step.await(),
             run.templates.label(node) + " · run " + id,
-            run.altered.of(node, step.with())));
+            run.altered.of(node, step.with()),
+            new CauseDoubts(run).about(node)));
+    if (step.await()) {
+      new CauseDoubts(run).beginChild(node, child.definition());
+    }
   }
 
   private Mode mode(Step.Run step) {
@@ -137,6 +142,7 @@ final class ChildSteps {
     if (run.dryRun.on() && !gave(step, end)) {
       memory.result.simulate(Optional.empty());
     }
+    new CauseDoubts(run).childEnded(node, end);
     new LeftOpenWarnings(run).inherit(end.runId(), end.message());
     memory.child.ended(
         run.memory.follows(RuleChange.ROLLBACK_ASKS_ABOUT_EVERY_CHILD)

@@ -98,6 +98,7 @@ final class FinishFindings {
                 .filter(it -> !it.english().isEmpty())
                 .limit(MOST_EVIDENCE)
                 .toList(),
+            Optional.empty(),
             line.apply(stated.advice().orElseGet(() -> new Template(""))),
             stated.before().map(value).orElse(""),
             stated.after().map(value).orElse(""));

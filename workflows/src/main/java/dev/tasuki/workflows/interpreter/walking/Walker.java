@@ -10,6 +10,7 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.attempts.Attempts;
+import dev.tasuki.workflows.interpreter.context.CauseDoubts;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Receivers;
 import dev.tasuki.workflows.interpreter.context.Run;
@@ -159,6 +160,7 @@ public final class Walker implements Walk {
       run.end(RunState.DONE, Text.of("ending.diagnosed", run.templates.label(node)), false);
       return;
     }
+    new CauseDoubts(run).begin(node);
     if (run.targetUnknown(node)) {
       lookUpTarget(node);
       return;
@@ -224,7 +226,7 @@ public final class Walker implements Walk {
     if (!guards.advance(node, this)) {
       return;
     }
-    if (node.step instanceof Step.Action) {
+    if (node.step instanceof Step.Action && !gates.isInDoubt(node)) {
       attempts.attempt(node);
     } else {
       run.step(node).enter();

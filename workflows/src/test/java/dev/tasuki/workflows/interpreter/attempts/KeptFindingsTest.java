@@ -42,6 +42,16 @@ class KeptFindingsTest {
         .containsExactly("Service/api");
     assertThat(found.leads()).extracting(Text::english).containsExactly("Elsewhere.");
     assertThat(found.harm()).isEmpty();
+    assertThat(found.causes().getFirst().basis()).isEmpty();
+  }
+
+  @Test
+  void aCauseKeepsItsBasisInBothLanguages() {
+    String answer = "{'causes': [{'related': true, 'basis': {'en': 'In time.', 'ja': '同時です。'}}]}";
+
+    assertThat(after(Optional.empty(), DIAGNOSE, answer, false).orElseThrow().causes())
+        .extracting(RunFinding.FoundFault::basis)
+        .containsExactly(Optional.of(Text.translated("In time.", "同時です。")));
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.kubernetes.ManagedBy;
 import dev.tasuki.values.message.BothLanguages;
 import dev.tasuki.values.message.Text;
 import java.util.List;
+import java.util.Objects;
 
 /** One cause of a failure. */
 @TypeName("kubernetes.Diagnose.Cause")
@@ -81,12 +82,20 @@ public record Cause(
         @Bounds(max = "10")
         List<QuotaLimit> limits,
     @Describe(value = "The runbook that fixes it.", example = "{ runbook: gitops-fix }")
-        Offer offer) {
+        Offer offer,
+    @Describe(value = "It has passed the tests of time, control and harm.", example = "true")
+        boolean confirmed,
+    @Describe(
+            value = "Why it is believed, and which test could not be made.",
+            example = "{ en: It began with the failures. }")
+        @BothLanguages
+        Text basis) {
   public Cause {
     evidence = List.copyOf(evidence);
     ruledOut = List.copyOf(ruledOut);
     symptoms = List.copyOf(symptoms);
     limits = List.copyOf(limits);
+    basis = Objects.requireNonNullElse(basis, Text.EMPTY); // Earlier releases stored none.
   }
 
   /** One exhausted limit of a ResourceQuota. */
@@ -104,6 +113,6 @@ public record Cause(
   public Cause with(Offer chosen) {
     return new Cause(
         kind, namespace, object, workload, pod, container, related, summary, evidence, ruledOut,
-        symptoms, fix, managedBy, reason, error, limits, chosen);
+        symptoms, fix, managedBy, reason, error, limits, chosen, confirmed, basis);
   }
 }

@@ -96,7 +96,7 @@ public final class Diagnose {
       @Describe(value = "Pods that are available.", example = "2") long available,
       @Describe(
               value =
-                  "The likeliest first. Never empty while that workload has fewer pods available than it wants. An empty list does not prove health.",
+                  "The likeliest first. Never empty while that workload lacks pods, unless they are within their start-up time. An empty list does not prove health.",
               example = "[ { kind: service-selector, object: Service/api } ]")
           @Bounds(max = "3")
           List<Cause> causes,

@@ -9,7 +9,6 @@ import static dev.tasuki.diagnosis.change.TemplateFields.anyOf;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.change.TemplateFields;
-import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.path.Refusal;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
@@ -28,32 +27,26 @@ public final class CreationRefused implements WorkloadRule {
 
   @Override
   public Optional<Suspect> check(Situation situation, Workload workload) {
-    return Refusal.of(situation, workload)
-        .map(
-            refusal -> {
-              Suspect suspect =
-                  new Suspect(
-                          CauseKind.CREATION_REFUSED,
-                          workload.resource(),
-                          Text.of("diagnosis.refused", workload, Phrases.quoted(refusal.message())))
-                      .reason(
-                          refusal.message().contains("service account") ? "service-account" : "")
-                      .in(workload)
-                      .advise(Text.of("diagnosis.refused-advice"));
-              if (refusal.message().contains("usage per")) {
-                situation
-                    .cluster()
-                    .all("LimitRange", workload.namespace())
-                    .forEach(range -> suspect.because(Text.of("diagnosis.limit-range", range)));
-              }
-              WorkloadRelease.of(situation.cluster(), workload)
-                  .filter(
-                      release ->
-                          (release.previousServes() || situation.recent(release.at()))
-                              && release.pods().isEmpty()
-                              && release.touches(FIELDS))
-                  .ifPresent(release -> suspect.blame(situation, workload, release, FIELDS));
-              return suspect;
-            });
+    return Refusal.of(situation, workload).map(one -> suspect(situation, workload, one.message()));
+  }
+
+  private static Suspect suspect(Situation situation, Workload workload, String message) {
+    Text summary = Text.of("diagnosis.refused", workload, Phrases.quoted(message));
+    Suspect suspect =
+        new Suspect(CauseKind.CREATION_REFUSED, workload.resource(), summary)
+            .reason(message.contains("service account") ? "service-account" : "")
+            .in(workload)
+            .advise(Text.of("diagnosis.refused-advice"));
+    if (message.contains("usage per")) {
+      situation
+          .cluster()
+          .all("LimitRange", workload.namespace())
+          .forEach(range -> suspect.because(Text.of("diagnosis.limit-range", range)));
+    }
+    situation
+        .recentRelease(workload, FIELDS)
+        .filter(release -> release.pods().isEmpty())
+        .ifPresent(release -> suspect.blame(situation, workload, release, FIELDS));
+    return suspect;
   }
 }

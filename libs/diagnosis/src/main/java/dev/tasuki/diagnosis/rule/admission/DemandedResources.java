@@ -108,11 +108,7 @@ record DemandedResources(Workload workload, List<String> names, List<String> con
   private Optional<String> resourcesField() {
     for (String list :
         List.of("/spec/template/spec/containers", "/spec/template/spec/initContainers")) {
-      int index =
-          workload.resource().list(list).stream()
-              .map(one -> one.path("name").asText())
-              .toList()
-              .indexOf(containers.getFirst());
+      int index = ApiFields.names(workload.resource().at(list)).indexOf(containers.getFirst());
       if (index >= 0 && containers.size() == 1) {
         return Optional.of(list + "/" + index + "/resources");
       }

@@ -33,31 +33,29 @@ public final class PodSecurityRefuses implements WorkloadRule {
 
   @Override
   public Optional<Suspect> check(Situation situation, Workload workload) {
-    Optional<ApiObject> namespace = situation.cluster().find("Namespace", "", workload.namespace());
     return Refusal.of(situation, workload)
         .map(Refusal::message)
         .filter(message -> message.contains("violates PodSecurity"))
-        .map(
-            message -> {
-              Suspect suspect =
-                  new Suspect(
-                          CauseKind.POD_SECURITY,
-                          "",
-                          "Namespace/" + workload.namespace(),
-                          Text.of(
-                              "diagnosis.pod-security",
-                              workload.namespace(),
-                              workload,
-                              Phrases.quoted(ShortText.of(message, 200))))
-                      .in(workload)
-                      .advise(Text.of("diagnosis.pod-security-comply", workload, demands(message)));
-              namespace.ifPresent(one -> blameLabel(situation, workload, one, message, suspect));
-              TemplateFields fields = anyOf(SECURITY_CONTEXT, HOST_ACCESS);
-              WorkloadRelease.of(situation.cluster(), workload)
-                  .filter(release -> release.previousServes() && release.touches(fields))
-                  .ifPresent(release -> suspect.blame(situation, workload, release, fields));
-              return suspect;
-            });
+        .map(message -> suspect(situation, workload, message));
+  }
+
+  private static Suspect suspect(Situation situation, Workload workload, String message) {
+    String namespace = workload.namespace();
+    Text said = Phrases.quoted(ShortText.of(message, 200));
+    Text summary = Text.of("diagnosis.pod-security", namespace, workload, said);
+    Suspect suspect =
+        new Suspect(CauseKind.POD_SECURITY, "", "Namespace/" + namespace, summary)
+            .in(workload)
+            .advise(Text.of("diagnosis.pod-security-comply", workload, demands(message)));
+    situation
+        .cluster()
+        .find("Namespace", "", namespace)
+        .ifPresent(one -> blameLabel(situation, workload, one, message, suspect));
+    TemplateFields fields = anyOf(SECURITY_CONTEXT, HOST_ACCESS);
+    WorkloadRelease.of(situation.cluster(), workload)
+        .filter(release -> release.previousServes() && release.touches(fields))
+        .ifPresent(release -> suspect.blame(situation, workload, release, fields));
+    return suspect;
   }
 
   private static void blameLabel(

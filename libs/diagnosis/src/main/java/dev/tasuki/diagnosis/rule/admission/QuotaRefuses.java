@@ -38,11 +38,9 @@ public final class QuotaRefuses implements WorkloadRule {
 
   @Override
   public Optional<Suspect> check(Situation situation, Workload workload) {
-    return Refusal.of(situation, workload)
-        .flatMap(
-            refusal ->
-                ApiFields.group(QUOTA, refusal.message())
-                    .flatMap(name -> check(situation, workload, name, refusal.message())));
+    String message = Refusal.of(situation, workload).map(Refusal::message).orElse("");
+    return ApiFields.group(QUOTA, message)
+        .flatMap(name -> check(situation, workload, name, message));
   }
 
   private static Optional<Suspect> check(

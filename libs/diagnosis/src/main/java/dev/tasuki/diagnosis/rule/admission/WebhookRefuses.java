@@ -23,11 +23,9 @@ public final class WebhookRefuses implements WorkloadRule {
 
   @Override
   public Optional<Suspect> check(Situation situation, Workload workload) {
-    return Refusal.of(situation, workload)
-        .flatMap(
-            refusal ->
-                ApiFields.group(WEBHOOK, refusal.message())
-                    .map(name -> suspect(situation, workload, name, refusal.message())));
+    String message = Refusal.of(situation, workload).map(Refusal::message).orElse("");
+    return ApiFields.group(WEBHOOK, message)
+        .map(name -> suspect(situation, workload, name, message));
   }
 
   private static Suspect suspect(
@@ -38,11 +36,7 @@ public final class WebhookRefuses implements WorkloadRule {
         Stream.of("ValidatingWebhookConfiguration", "MutatingWebhookConfiguration")
             .flatMap(situation.cluster()::all)
             .toList()) {
-      int index =
-          owner.list("/webhooks").stream()
-              .map(one -> one.path("name").asText())
-              .toList()
-              .indexOf(name);
+      int index = ApiFields.names(owner.at("/webhooks")).indexOf(name);
       if (index >= 0) {
         Suspect suspect =
             new Suspect(CauseKind.WEBHOOK, owner, summary)

@@ -44,22 +44,19 @@ public final class ApiForbidden implements WorkloadRule {
             "(?s).*(KUBERNETES_SERVICE_HOST|kubernetes\\.default|kubectl |serviceaccount/token).*");
   }
 
+  private static boolean binds(ApiObject binding, String account) {
+    return binding.list("/subjects").stream()
+        .filter(one -> one.path("kind").asText().equals("ServiceAccount"))
+        .anyMatch(one -> one.path("name").asText().equals(account));
+  }
+
   private static Suspect suspect(Situation situation, Workload workload, ErrorLine error) {
     String account = workload.template().at("/spec/serviceAccountName").asText("default");
-    List<ApiObject> bindings =
+    List<String> roles =
         situation
             .cluster()
             .all("RoleBinding", workload.namespace())
-            .filter(
-                binding ->
-                    binding.list("/subjects").stream()
-                        .anyMatch(
-                            one ->
-                                one.path("kind").asText().equals("ServiceAccount")
-                                    && one.path("name").asText().equals(account)))
-            .toList();
-    List<String> roles =
-        bindings.stream()
+            .filter(binding -> binds(binding, account))
             .map(binding -> binding.text("/roleRef/kind") + "/" + binding.text("/roleRef/name"))
             .toList();
     Optional<ApiObject> edited =
@@ -67,17 +64,11 @@ public final class ApiForbidden implements WorkloadRule {
             .flatMap(id -> situation.cluster().find(workload.namespace(), id).stream())
             .filter(role -> !Phrases.edited(situation, role, "rules").isEmpty())
             .findFirst();
+    String object = edited.map(ApiObject::id).orElse("ServiceAccount/" + account);
+    Text said = Phrases.quoted(error.text());
+    Text summary = Text.of("diagnosis.api-forbidden", account, error.container(), workload, said);
     Suspect suspect =
-        new Suspect(
-                CauseKind.API_FORBIDDEN,
-                workload.namespace(),
-                edited.map(ApiObject::id).orElse("ServiceAccount/" + account),
-                Text.of(
-                    "diagnosis.api-forbidden",
-                    account,
-                    error.container(),
-                    workload,
-                    Phrases.quoted(error.text())))
+        new Suspect(CauseKind.API_FORBIDDEN, workload.namespace(), object, summary)
             .in(workload)
             .at(error.pod().name(), error.container())
             .advise(Text.of("diagnosis.api-forbidden-advice"));
@@ -87,9 +78,8 @@ public final class ApiForbidden implements WorkloadRule {
           new WorkedWithout(situation, Writes.edit(role, "rules").orElseThrow().at());
       Writes.earlier(role, "/rules")
           .filter(_ -> worked.isShownFor(workload, List.of(error)))
-          .ifPresent(
-              rules ->
-                  suspect.fix(ProposedFix.restore(role, "/rules", rules).thenRestart(workload)));
+          .map(rules -> ProposedFix.restore(role, "/rules", rules).thenRestart(workload))
+          .ifPresent(suspect::fix);
       return suspect.because(Phrases.edited(situation, role, "rules"));
     }
     if (situation.cluster().hasAll("RoleBinding", workload.namespace())) {

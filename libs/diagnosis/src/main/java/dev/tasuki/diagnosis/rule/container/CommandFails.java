@@ -13,6 +13,7 @@ import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.PodRule;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Container;
 import dev.tasuki.values.message.Text;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,51 +23,35 @@ import java.util.Set;
 public final class CommandFails implements PodRule {
   @Override
   public Optional<Suspect> check(Failure failure) {
-    if (failure.container().end().isEmpty()) {
+    Container container = failure.container();
+    if (container.end().isEmpty()) {
       return Optional.empty();
     }
     String said =
         failure.endMessage().isEmpty()
             ? failure.lastWords().orElse("")
             : failure.endMessage().replaceFirst("^.*unable to start container process: ", "");
+    Text quoted = Phrases.quoted(said);
     if (said.toLowerCase(Locale.ROOT).contains("exec format error")) {
+      String node = failure.pod().node();
+      Text summary =
+          Text.of("diagnosis.platform", container.image(), failure.where(), node, quoted);
+      Suspect suspect =
+          failure
+              .suspect(CauseKind.IMAGE_PLATFORM, summary)
+              .advise(Text.of("diagnosis.platform-advice"));
       return Optional.of(
-          failure.orRelease(
-              failure
-                  .suspect(
-                      CauseKind.IMAGE_PLATFORM,
-                      Text.of(
-                          "diagnosis.platform",
-                          failure.container().spec().path("image").asText(),
-                          failure.where(),
-                          failure.pod().node(),
-                          Phrases.quoted(said)))
-                  .advise(Text.of("diagnosis.platform-advice")),
-              anyOf(IMAGE, COMMAND, NODE_SELECTION, VOLUMES)));
+          failure.orRelease(suspect, anyOf(IMAGE, COMMAND, NODE_SELECTION, VOLUMES)));
     }
     boolean started =
-        failure
-            .container()
-            .end()
-            .filter(
-                end ->
-                    Set.of("StartError", "ContainerCannotRun")
-                        .contains(end.path("reason").asText()))
-            .isEmpty();
+        !Set.of("StartError", "ContainerCannotRun").contains(container.endField("reason"));
     if (started && failure.exitCode() != 126 && failure.exitCode() != 127) {
       return Optional.empty();
     }
+    Text summary = Text.of("diagnosis.command", failure.where(), failure.exitCode(), quoted);
+    Suspect suspect =
+        failure.suspect(CauseKind.COMMAND, summary).advise(Text.of("diagnosis.command-advice"));
     return Optional.of(
-        failure.orRelease(
-            failure
-                .suspect(
-                    CauseKind.COMMAND,
-                    Text.of(
-                        "diagnosis.command",
-                        failure.where(),
-                        failure.exitCode(),
-                        Phrases.quoted(said)))
-                .advise(Text.of("diagnosis.command-advice")),
-            anyOf(COMMAND, IMAGE, VOLUMES, SECURITY_CONTEXT, RESOURCES)));
+        failure.orRelease(suspect, anyOf(COMMAND, IMAGE, VOLUMES, SECURITY_CONTEXT, RESOURCES)));
   }
 }

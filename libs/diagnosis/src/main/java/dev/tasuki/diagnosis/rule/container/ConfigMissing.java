@@ -55,21 +55,16 @@ public final class ConfigMissing implements PodRule {
     if (whole && present.isPresent()) {
       return Optional.empty();
     }
+    Text summary = Text.of("diagnosis.config-missing", id, failure.where(), Phrases.quoted(said));
     Suspect suspect =
         failure
-            .suspect(
-                new Suspect(
-                    CauseKind.CONFIG_MISSING,
-                    namespace,
-                    id,
-                    Text.of("diagnosis.config-missing", id, failure.where(), Phrases.quoted(said))))
+            .suspect(new Suspect(CauseKind.CONFIG_MISSING, namespace, id, summary))
             .advise(Text.of("diagnosis.config-missing-advice"));
-    present.ifPresent(
-        source -> {
-          String pointer = "/data" + ApiFields.step(key.group(1));
-          Writes.earlier(source, pointer)
-              .ifPresent(value -> suspect.fix(ProposedFix.restore(source, pointer, value)));
-        });
+    if (present.isPresent()) {
+      String pointer = "/data" + ApiFields.step(key.group(1));
+      Writes.earlier(present.get(), pointer)
+          .ifPresent(value -> suspect.fix(ProposedFix.restore(present.get(), pointer, value)));
+    }
     return Optional.of(failure.orRelease(suspect, anyOf(CONFIG_MAPS, SECRETS)));
   }
 }

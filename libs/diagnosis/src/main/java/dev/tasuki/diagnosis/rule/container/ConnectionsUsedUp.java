@@ -7,14 +7,13 @@ import dev.tasuki.diagnosis.errors.AtFault;
 import dev.tasuki.diagnosis.errors.KnownError;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.ErrorLine;
-import dev.tasuki.diagnosis.path.Services;
+import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Failure;
-import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.PodRule;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
+import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -35,35 +34,23 @@ public final class ConnectionsUsedUp implements PodRule {
       return Optional.empty();
     }
     KnownError row = refused.get().known().orElseThrow();
-    Optional<ApiObject> server = server(failure, row.ports());
-    Suspect suspect =
-        server.isPresent()
-            ? new Suspect(
-                CauseKind.CONNECTION_LIMIT,
-                server.get(),
-                Text.of("diagnosis.connections", server.get()))
-            : new Suspect(
-                CauseKind.CONNECTION_LIMIT,
-                failure.workload().resource(),
-                Text.of("diagnosis.connections-unknown", failure.workload()));
+    Situation situation = failure.situation();
+    Workload client = failure.workload();
+    Optional<ApiObject> server =
+        situation
+            .services()
+            .callTo(row.ports(), client, situation.calls(client))
+            .flatMap(Call::service);
+    Text summary =
+        server
+            .map(service -> Text.of("diagnosis.connections", service))
+            .orElse(Text.of("diagnosis.connections-unknown", client));
     return Optional.of(
         failure
-            .suspect(suspect)
+            .suspect(
+                new Suspect(CauseKind.CONNECTION_LIMIT, server.orElse(client.resource()), summary))
             .known(row)
-            .because(Phrases.logs(failure.workload(), refused.get()))
+            .because(client, refused.get())
             .advise(Text.of("diagnosis.connections-advice")));
-  }
-
-  /**
-   * The Service with such a port that the workload calls, or else the only one in its namespace.
-   */
-  private static Optional<ApiObject> server(Failure failure, List<Integer> ports) {
-    for (Call call : failure.situation().calls(failure.workload())) {
-      if (ports.contains(call.address().port())
-          || call.service().filter(service -> Services.offers(service, ports)).isPresent()) {
-        return call.service();
-      }
-    }
-    return failure.situation().services().onlyServer(failure.workload().namespace(), ports);
   }
 }

@@ -4,7 +4,6 @@ import static dev.tasuki.diagnosis.change.TemplateFields.ANY;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
-import dev.tasuki.diagnosis.errors.AtFault;
 import dev.tasuki.diagnosis.errors.KnownError;
 import dev.tasuki.diagnosis.log.ErrorKind;
 import dev.tasuki.diagnosis.path.ErrorLine;
@@ -15,6 +14,7 @@ import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.Container;
+import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
@@ -40,11 +40,8 @@ public final class Crashes implements PodRule {
         Text.of(
             "diagnosis.crashes", failure.where(), state, failure.exitCode(), container.restarts());
     Optional<KnownError> known =
-        failure.lastError().flatMap(ErrorLine::known).filter(row -> row.fault() != AtFault.NORMAL);
-    Text summary =
-        Phrases.sentences(
-            crashes,
-            known.filter(KnownError::namesACause).map(KnownError::meaning).orElse(Text.EMPTY));
+        failure.lastError().filter(ErrorLine::namesACause).flatMap(ErrorLine::known);
+    Text summary = Phrases.sentences(crashes, known.map(KnownError::meaning).orElse(Text.EMPTY));
     Suspect suspect =
         failure
             .suspect(
@@ -54,29 +51,22 @@ public final class Crashes implements PodRule {
                     ? failure.log()
                     : Text.of("diagnosis.kubelet", Phrases.quoted(failure.endMessage())))
             .advise(Text.of("diagnosis.crash-advice"));
-    known
-        .filter(KnownError::namesACause)
-        .ifPresent(row -> suspect.known(row).reason(row.fault().name().toLowerCase(Locale.ROOT)));
+    known.ifPresent(row -> suspect.known(row).reason(row.fault().name().toLowerCase(Locale.ROOT)));
     // The kubelet restarts the container by itself. A new pod differs only in its volumes and its
     // node.
     if (!container.init()
         && !failure.workload().resource().is("Pod")
         && stumblesOverItsOwnFiles(failure)) {
+      List<Pod> failing = failure.situation().failing(failure.workload());
       suspect
           .because(Text.of("diagnosis.left-behind"))
-          .fix(
-              ProposedFix.restart(
-                  failure.workload(), failure.situation().failing(failure.workload())));
+          .fix(ProposedFix.restart(failure.workload(), failing));
     }
-    Suspect judged = failure.orRelease(suspect, ANY);
-    boolean onACall =
-        failure.lastError().filter(error -> error.kind() != ErrorKind.OTHER).isPresent();
-    return Optional.of(
-        failure
-            .rivals()
-            .filter(_ -> onACall)
-            .map(rivals -> rivals.withDependencies(judged))
-            .orElse(judged));
+    failure.orRelease(suspect, ANY);
+    if (failure.lastError().filter(error -> error.kind() != ErrorKind.OTHER).isPresent()) {
+      failure.rivals().ifPresent(rivals -> rivals.withDependencies(suspect));
+    }
+    return Optional.of(suspect);
   }
 
   /**
@@ -84,10 +74,7 @@ public final class Crashes implements PodRule {
    * pod.
    */
   private static boolean stumblesOverItsOwnFiles(Failure failure) {
-    List<String> mounts =
-        ApiFields.list(failure.container().spec().path("volumeMounts")).stream()
-            .map(mount -> mount.path("name").asText())
-            .toList();
+    List<String> mounts = ApiFields.names(failure.container().spec().path("volumeMounts"));
     List<JsonNode> volumes =
         failure.pod().resource().list("/spec/volumes").stream()
             .filter(volume -> mounts.contains(volume.path("name").asText()))

@@ -8,12 +8,11 @@ import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.ConfigEdit;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.PodRule;
-import dev.tasuki.diagnosis.rule.RivalChanges;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.Verdict;
 import dev.tasuki.diagnosis.snapshot.Container;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.values.message.Text;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,9 +23,7 @@ public final class FailsSinceEdit implements PodRule {
   public Optional<Suspect> check(Failure failure) {
     Situation situation = failure.situation();
     Container container = failure.container();
-    if (container.end().isEmpty()
-        && (!container.running()
-            || situation.within(Duration.ofSeconds(30), container.started()))) {
+    if (container.end().isEmpty() && !container.running()) {
       return Optional.empty();
     }
     List<Pod> failing = situation.failing(failure.workload());
@@ -34,25 +31,17 @@ public final class FailsSinceEdit implements PodRule {
         failure.workload().ready().stream().filter(pod -> !failing.contains(pod)).toList();
     // A release that changes only a checksum is how a chart makes pods read the edit.
     Instant released = failure.release(SPEC).map(WorkloadRelease::at).orElse(Instant.EPOCH);
-    Optional<ConfigEdit> edit =
+    Optional<Suspect> edit =
         ConfigEdit.of(situation, failure.workload())
             .filter(one -> one.at().isAfter(released) && !container.started().isBefore(one.at()))
-            .filter(
-                one ->
-                    healthy.isEmpty()
-                        ? situation.recent(one.at())
-                        : healthy.stream().allMatch(one::predates))
+            .filter(one -> !healthy.isEmpty() || situation.recent(one.at()))
+            .map(one -> failure.suspect(one.suspect(summary(failure, one))))
+            .filter(one -> Verdict.stands(situation, one))
             .findFirst();
     if (edit.isEmpty()) {
       return beforeTheRelease(failure);
     }
-    Suspect suspect =
-        failure
-            .suspect(
-                edit.get()
-                    .suspect(
-                        Text.of("diagnosis.config-changed", failure.where(), edit.get().source())))
-            .because(failure.log());
+    Suspect suspect = edit.get().because(failure.log());
     failure
         .lastError()
         .filter(ErrorLine::namesACause)
@@ -64,13 +53,13 @@ public final class FailsSinceEdit implements PodRule {
   }
 
   private static Optional<Suspect> beforeTheRelease(Failure failure) {
-    Optional<RivalChanges> rivals = failure.rivals();
-    Optional<ConfigEdit> edit = rivals.flatMap(RivalChanges::edit);
-    if (edit.isEmpty()) {
-      return Optional.empty();
-    }
-    Text summary = Text.of("diagnosis.config-changed", failure.where(), edit.get().source());
-    return Optional.of(
-        failure.suspect(rivals.orElseThrow().blame(edit.get(), summary)).because(failure.log()));
+    return failure
+        .rivals()
+        .flatMap(rivals -> rivals.edit().map(edit -> rivals.blame(edit, summary(failure, edit))))
+        .map(suspect -> failure.suspect(suspect).because(failure.log()));
+  }
+
+  private static Text summary(Failure failure, ConfigEdit edit) {
+    return Text.of("diagnosis.config-changed", failure.where(), edit.source());
   }
 }

@@ -27,7 +27,7 @@ public final class ImageNotPulled implements PodRule {
     if (!WAITS.contains(failure.container().waiting())) {
       return Optional.empty();
     }
-    String image = failure.container().spec().path("image").asText();
+    String image = failure.container().image();
     String said =
         failure
             .events("Failed")
@@ -45,14 +45,10 @@ public final class ImageNotPulled implements PodRule {
             Phrases.quoted(said.replaceFirst("^.*failed to resolve reference \"[^\"]*\": ", "")));
     if (why.matches("(?s).*(no space left|disk quota exceeded).*")) {
       String node = failure.pod().node();
+      Text full = Text.of("diagnosis.pull-disk-full", node, failure.workload());
       return Optional.of(
           failure
-              .suspect(
-                  new Suspect(
-                      CauseKind.NODE_PRESSURE,
-                      "",
-                      "Node/" + node,
-                      Text.of("diagnosis.pull-disk-full", node, failure.workload())))
+              .suspectNode(CauseKind.NODE_PRESSURE, full)
               .because(summary)
               .advise(Text.of("diagnosis.pull-disk-full-advice", node)));
     }
@@ -101,12 +97,13 @@ public final class ImageNotPulled implements PodRule {
 
   /** Whether Ready pods run this tag, all with the same digest, which can then be pinned. */
   private static boolean stillRuns(Failure failure) {
-    String image = failure.container().spec().path("image").asText();
+    String image = failure.container().image();
     long digests =
-        failure.workload().live().stream()
-            .flatMap(pod -> pod.containers().stream())
+        failure
+            .workload()
+            .liveContainers()
             .filter(one -> one.ready() && one.name().equals(failure.container().name()))
-            .filter(one -> one.spec().path("image").asText().equals(image))
+            .filter(one -> one.image().equals(image))
             .map(one -> one.status().path("imageID").asText())
             .filter(id -> id.contains("@sha256:"))
             .map(id -> id.substring(id.indexOf('@')))

@@ -10,19 +10,12 @@ import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.Container;
 import dev.tasuki.values.message.Text;
-import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An init container does not end. */
 public final class InitHangs implements PodRule {
-  private static final Duration USUAL = Duration.ofSeconds(30);
-
-  /**
-   * The time allowed for an init container that the release added or changed, and that has never
-   * been seen to finish.
-   */
-  private static final Duration NEW = Duration.ofSeconds(5);
 
   @Override
   public Optional<Suspect> check(Failure failure) {
@@ -33,25 +26,14 @@ public final class InitHangs implements PodRule {
         || container.end().isPresent()) {
       return Optional.empty();
     }
-    if (failure
-        .situation()
-        .within(failure.release(INIT_CONTAINERS).isPresent() ? NEW : USUAL, container.started())) {
-      return Optional.empty();
-    }
     String command =
-        String.join(
-            " ",
-            Stream.of("command", "args")
-                .flatMap(field -> ApiFields.texts(container.spec().path(field)).stream())
-                .toList());
+        Stream.of("command", "args")
+            .flatMap(field -> ApiFields.texts(container.spec().path(field)).stream())
+            .collect(Collectors.joining(" "));
+    String age = failure.situation().age(container.started());
     Suspect suspect =
         failure
-            .suspect(
-                CauseKind.INIT_HANGS,
-                Text.of(
-                    "diagnosis.init-hangs",
-                    failure.where(),
-                    failure.situation().age(container.started())))
+            .suspect(CauseKind.INIT_HANGS, Text.of("diagnosis.init-hangs", failure.where(), age))
             .because(
                 failure.lastWords().isPresent() || command.isEmpty()
                     ? failure.log()

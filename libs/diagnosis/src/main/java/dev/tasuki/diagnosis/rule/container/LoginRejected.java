@@ -33,12 +33,9 @@ public final class LoginRejected implements PodRule {
             .anyMatch(call -> call.failsWith(ErrorKind.CREDENTIALS))) {
       return Optional.empty();
     }
+    Text summary = Text.of("diagnosis.login-rejected", failure.where());
     Suspect suspect =
-        CredentialsRejected.suspect(
-            situation,
-            failure.workload(),
-            List.of(),
-            Text.of("diagnosis.login-rejected", failure.where()));
+        CredentialsRejected.suspect(situation, failure.workload(), List.of(), summary);
     return Optional.of(failure.suspect(suspect.because(failure.log())));
   }
 }

@@ -1,6 +1,7 @@
 package dev.tasuki.diagnosis.rule.container;
 
 import static dev.tasuki.diagnosis.change.TemplateFields.ANY;
+import static dev.tasuki.diagnosis.change.TemplateFields.IMAGE;
 import static dev.tasuki.diagnosis.change.TemplateFields.RESOURCES;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
@@ -38,8 +39,31 @@ public final class OutOfMemory implements PodRule {
     }
     String limit = container.spec().at(LIMIT).asText();
     String age = failure.situation().age(container.ended());
+    if (limit.isEmpty()) {
+      return withoutOwnLimit(failure, age);
+    }
+    Text where = failure.where();
+    Text killed =
+        container.end().isEmpty()
+            ? Text.of(
+                "diagnosis.memory-start", where, limit, Phrases.quoted(cannotStart.orElseThrow()))
+            : Text.of(
+                "diagnosis.memory", where, limit, failure.exitCode(), age, container.restarts());
+    long least = cannotStart.isPresent() ? MEBIBYTES_TO_START : 0;
+    ProposedFix raise = ProposedFix.raiseMemory(failure.workload(), container.name(), limit, least);
+    Suspect suspect =
+        injected(failure, limit, killed)
+            .orElseGet(() -> failure.suspect(CauseKind.MEMORY_LIMIT, killed).fix(raise));
+    return Optional.of(
+        failure.workload().runsOnce()
+            ? suspect.advise(Text.of("diagnosis.memory-source"))
+            : withRelease(failure, suspect));
+  }
+
+  /** The limit is that of the whole pod, or the node has run out. */
+  private static Optional<Suspect> withoutOwnLimit(Failure failure, String age) {
     String ofPod = failure.pod().resource().text("/spec" + LIMIT);
-    if (limit.isEmpty() && !ofPod.isEmpty()) {
+    if (!ofPod.isEmpty()) {
       Suspect shared =
           failure
               .suspect(
@@ -47,63 +71,31 @@ public final class OutOfMemory implements PodRule {
               .advise(Text.of("diagnosis.memory-pod-advice"));
       return Optional.of(failure.orRelease(shared, TemplateFields.limit("memory")));
     }
-    if (limit.isEmpty() && container.end().isEmpty()) {
+    if (failure.container().end().isEmpty()) {
       return Optional.empty();
     }
-    if (limit.isEmpty()) {
-      return Optional.of(
-          failure
-              .suspect(
-                  CauseKind.MEMORY_LIMIT,
-                  Text.of("diagnosis.memory-node", failure.where(), age, failure.pod().node()))
-              .advise(Text.of("diagnosis.memory-node-advice")));
-    }
-    Text killed =
-        container.end().isEmpty()
-            ? Text.of(
-                "diagnosis.memory-start",
-                failure.where(),
-                limit,
-                Phrases.quoted(cannotStart.orElseThrow()))
-            : Text.of(
-                "diagnosis.memory",
-                failure.where(),
-                limit,
-                failure.exitCode(),
-                age,
-                container.restarts());
-    Suspect suspect =
-        injected(failure, limit, killed)
-            .orElseGet(
-                () ->
-                    failure
-                        .suspect(CauseKind.MEMORY_LIMIT, killed)
-                        .fix(
-                            ProposedFix.raiseMemory(
-                                failure.workload(),
-                                container.name(),
-                                limit,
-                                cannotStart.isPresent() ? MEBIBYTES_TO_START : 0)));
-    if (failure.workload().isJob() || failure.workload().resource().is("Pod")) {
-      return Optional.of(suspect.advise(Text.of("diagnosis.memory-source")));
-    }
-    if (failure
-        .release(TemplateFields.limit("memory"))
-        .filter(OutOfMemory::lowersALimit)
-        .isPresent()) {
-      return Optional.of(failure.orRelease(suspect, RESOURCES));
-    }
+    Text summary = Text.of("diagnosis.memory-node", failure.where(), age, failure.pod().node());
     return Optional.of(
         failure
-            .release(ANY)
-            .map(
-                release ->
-                    suspect.because(
-                        Text.of(
-                            "diagnosis.memory-release",
-                            release.revision(),
-                            failure.situation().age(release.at()))))
-            .orElseGet(() -> failure.orRelease(suspect, ANY)));
+            .suspect(CauseKind.MEMORY_LIMIT, summary)
+            .advise(Text.of("diagnosis.memory-node-advice")));
+  }
+
+  /**
+   * Blames a release that has lowered the limit or brought a new image under it, and only names any
+   * other.
+   */
+  private static Suspect withRelease(Failure failure, Suspect suspect) {
+    Optional<WorkloadRelease> ofLimits = failure.release(TemplateFields.limit("memory"));
+    if (ofLimits.map(OutOfMemory::lowersALimit).orElse(failure.release(IMAGE).isPresent())) {
+      return failure.orRelease(suspect, ofLimits.isPresent() ? RESOURCES : IMAGE);
+    }
+    Optional<WorkloadRelease> release = failure.release(ANY);
+    if (release.isEmpty()) {
+      return failure.orRelease(suspect, ANY);
+    }
+    String age = failure.situation().age(release.get().at());
+    return suspect.because(Text.of("diagnosis.memory-release", release.get().revision(), age));
   }
 
   /**
@@ -137,46 +129,37 @@ public final class OutOfMemory implements PodRule {
         WorkloadRelease.of(failure.cluster(), workload)
             .map(release -> release.pods().contains(failure.pod()))
             .orElse(true);
-    Optional<String> asked =
+    boolean askedForMore =
         workload.containers().stream()
             .filter(one -> one.path("name").asText().equals(failure.container().name()))
             .map(one -> one.at(LIMIT).asText())
-            .findFirst();
-    if (!ofPresent
-        || asked
-            .filter(one -> one.isEmpty() || ApiFields.quantity(one) > ApiFields.quantity(limit))
-            .isEmpty()) {
+            .anyMatch(one -> one.isEmpty() || ApiFields.quantity(one) > ApiFields.quantity(limit));
+    if (!ofPresent || !askedForMore) {
       return Optional.empty();
     }
     boolean ranged = pod.annotation("kubernetes.io/limit-ranger").contains("limit");
+    String kind = ranged ? "LimitRange" : "MutatingWebhookConfiguration";
     List<ApiObject> setters =
-        (ranged
-                ? failure.cluster().all("LimitRange", pod.namespace())
-                : failure
-                    .cluster()
-                    .all("MutatingWebhookConfiguration")
-                    .filter(
-                        one ->
-                            one.at("/webhooks")
-                                .findValues("resources")
-                                .toString()
-                                .contains("\"pods\"")))
+        failure
+            .cluster()
+            .all(kind, ranged ? pod.namespace() : "")
+            .filter(one -> ranged || mutatesPods(one))
             .sorted(Comparator.comparing(ApiObject::written).reversed())
             .toList();
     ApiObject object = setters.isEmpty() ? workload.resource() : setters.getFirst();
+    Text by = setters.isEmpty() ? Text.literal(kind) : Phrases.some(setters);
     Suspect suspect =
         failure
             .suspect(new Suspect(CauseKind.MEMORY_INJECTED, object, killed))
-            .because(
-                Text.of(
-                    "diagnosis.memory-injected",
-                    setters.isEmpty()
-                        ? Text.literal(ranged ? "LimitRange" : "MutatingWebhookConfiguration")
-                        : Phrases.some(setters)))
+            .because(Text.of("diagnosis.memory-injected", by))
             .because(setters.isEmpty() ? Text.EMPTY : Phrases.written(failure.situation(), object));
     return Optional.of(
         ranged
             ? suspect.fix(ProposedFix.raiseMemory(workload, failure.container().name(), limit))
             : suspect.advise(Text.of("diagnosis.memory-webhook-advice")));
+  }
+
+  private static boolean mutatesPods(ApiObject webhooks) {
+    return webhooks.at("/webhooks").findValues("resources").toString().contains("\"pods\"");
   }
 }

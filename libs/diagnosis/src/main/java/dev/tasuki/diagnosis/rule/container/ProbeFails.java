@@ -5,6 +5,7 @@ import static dev.tasuki.diagnosis.change.TemplateFields.ANY;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.change.TemplateFields;
+import dev.tasuki.diagnosis.path.PodHealth;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.PodRule;
@@ -19,7 +20,6 @@ import java.util.Optional;
 
 /** A probe kills the container, or keeps it from being Ready. */
 public final class ProbeFails implements PodRule {
-  private static final Duration STARTING = Duration.ofSeconds(30);
 
   /** With less than so many cores, a runtime takes minutes to start. */
   private static final double STARVED = 0.05;
@@ -32,12 +32,8 @@ public final class ProbeFails implements PodRule {
           failure.events("Killing").anyMatch(said -> said.contains("startup"))
               ? "startup"
               : "liveness";
-      return Optional.of(
-          suspect(
-              failure,
-              CauseKind.LIVENESS_PROBE,
-              probe,
-              Text.of("diagnosis.liveness", probe, failure.where(), container.restarts())));
+      Text summary = Text.of("diagnosis.liveness", probe, failure.where(), container.restarts());
+      return Optional.of(suspect(failure, CauseKind.LIVENESS_PROBE, probe, summary));
     }
     String probe =
         container.spec().has("startupProbe") && !container.status().path("started").asBoolean()
@@ -50,17 +46,8 @@ public final class ProbeFails implements PodRule {
         || failure.situation().within(Duration.ofMinutes(10), container.ended())) {
       return Optional.empty();
     }
-    Duration patience = STARTING.plusSeconds(spec.path("initialDelaySeconds").asLong());
-    if (!ProbeFlaw.isOfTheProbe(flaw(failure, probe).word())
-        && failure.situation().within(patience, container.started())) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        suspect(
-            failure,
-            CauseKind.READINESS_PROBE,
-            probe,
-            Text.of("diagnosis.readiness", failure.where(), probe)));
+    Text summary = Text.of("diagnosis.readiness", failure.where(), probe);
+    return Optional.of(suspect(failure, CauseKind.READINESS_PROBE, probe, summary));
   }
 
   private static Suspect suspect(Failure failure, CauseKind kind, String probe, Text summary) {
@@ -83,7 +70,9 @@ public final class ProbeFails implements PodRule {
   }
 
   private static ProbeFlaw flaw(Failure failure, String probe) {
-    return ProbeFlaw.of(failure.container(), probe, said(failure, probe));
+    ProbeFlaw flaw = ProbeFlaw.of(failure.container(), probe, said(failure, probe));
+    boolean works = PodHealth.hasPassed(failure.workload(), failure.pod(), probe);
+    return works && ProbeFlaw.isOfTheProbe(flaw.word()) ? ProbeFlaw.UNKNOWN : flaw;
   }
 
   /** The latest first. */
@@ -112,7 +101,7 @@ public final class ProbeFails implements PodRule {
       case TIMING ->
           Text.of(
               "diagnosis.probe-timing",
-              ProbeFlaw.secondsToStart(spec),
+              failure.container().patience(probe).toSeconds(),
               spec.path("timeoutSeconds").asLong(1));
       case NONE -> Text.of("diagnosis.probe-works");
       case UNKNOWN -> Text.EMPTY;

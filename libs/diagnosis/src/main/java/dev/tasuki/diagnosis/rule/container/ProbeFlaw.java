@@ -85,16 +85,11 @@ public enum ProbeFlaw {
     if (kind.equals("liveness") && container.spec().has("startupProbe")) {
       return false;
     }
-    long allowed = secondsToStart(container.spec().path(kind + "Probe"));
+    long allowed = container.patience(kind).toSeconds();
     boolean atOnce = container.lastRun().toSeconds() <= allowed + 45;
     return atOnce
         && (allowed < SHORT_START_SECONDS
             || said.contains("refused")
             || TOO_SLOW.matcher(said).find());
-  }
-
-  static long secondsToStart(JsonNode probe) {
-    return probe.path("initialDelaySeconds").asLong()
-        + probe.path("periodSeconds").asLong(10) * probe.path("failureThreshold").asLong(3);
   }
 }

@@ -13,7 +13,6 @@ import dev.tasuki.diagnosis.rule.PodRule;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.values.message.Text;
-import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -21,8 +20,6 @@ import java.util.Optional;
  * being so.
  */
 public final class ReadinessGateFails implements PodRule {
-  /** A load balancer registers a new target, and checks it several times. */
-  private static final Duration REGISTERING = Duration.ofMinutes(3);
 
   @Override
   public Optional<Suspect> check(Failure failure) {
@@ -30,37 +27,28 @@ public final class ReadinessGateFails implements PodRule {
     if (pod.condition("ContainersReady", "True").isEmpty() && !failure.container().ready()) {
       return Optional.empty();
     }
-    for (String gate : pod.at("/spec/readinessGates").findValuesAsText("conditionType")) {
-      Optional<JsonNode> closed =
-          pod.condition(gate, "False").or(() -> pod.condition(gate, "Unknown"));
-      boolean judged =
-          closed.filter(one -> one.path("reason").asText().startsWith("Target.")).isPresent();
-      if (pod.condition(gate, "True").isEmpty()
-          && (judged || !failure.situation().within(REGISTERING, pod.created()))) {
-        Text said =
-            closed
-                .map(
-                    one ->
-                        Text.of(
-                            "diagnosis.gate-says",
-                            Phrases.quoted(
-                                one.path("reason").asText() + ": " + one.path("message").asText())))
-                .orElseGet(() -> Text.of("diagnosis.gate-unset"));
-        Suspect suspect =
-            failure
-                .suspect(
-                    CauseKind.READINESS_GATE, Text.of("diagnosis.gate", failure.workload(), gate))
-                .because(said)
-                .advise(Text.of("diagnosis.gate-advice"));
-        // A time-out is more often a security group than the program.
-        boolean answers =
-            closed
-                .filter(one -> one.path("reason").asText().equals("Target.ResponseCodeMismatch"))
-                .isPresent();
-        return Optional.of(
-            failure.orRelease(suspect, answers ? ANY : anyOf(READINESS_GATES, PORTS)));
-      }
-    }
-    return Optional.empty();
+    return pod.at("/spec/readinessGates").findValuesAsText("conditionType").stream()
+        .filter(gate -> pod.condition(gate, "True").isEmpty())
+        .findFirst()
+        .map(gate -> suspect(failure, pod, gate));
+  }
+
+  private static Suspect suspect(Failure failure, ApiObject pod, String gate) {
+    Optional<JsonNode> closed =
+        pod.condition(gate, "False").or(() -> pod.condition(gate, "Unknown"));
+    String reason = closed.map(one -> one.path("reason").asText()).orElse("");
+    Text said =
+        closed
+            .map(one -> Phrases.quoted(reason + ": " + one.path("message").asText()))
+            .map(words -> Text.of("diagnosis.gate-says", words))
+            .orElseGet(() -> Text.of("diagnosis.gate-unset"));
+    Suspect suspect =
+        failure
+            .suspect(CauseKind.READINESS_GATE, Text.of("diagnosis.gate", failure.workload(), gate))
+            .because(said)
+            .advise(Text.of("diagnosis.gate-advice"));
+    // A time-out is more often a security group than the program.
+    boolean answers = reason.equals("Target.ResponseCodeMismatch");
+    return failure.orRelease(suspect, answers ? ANY : anyOf(READINESS_GATES, PORTS));
   }
 }

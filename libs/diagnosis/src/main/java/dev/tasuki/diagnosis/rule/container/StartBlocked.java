@@ -18,7 +18,6 @@ import dev.tasuki.diagnosis.rule.PodRule;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.Container;
 import dev.tasuki.values.message.Text;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +27,6 @@ import java.util.stream.Stream;
 
 /** The kubelet cannot mount a volume, set up the pod's network, or create the container. */
 public final class StartBlocked implements PodRule {
-  /** A first mount often fails once while the kubelet fills its caches. */
-  private static final Duration USUAL = Duration.ofSeconds(20);
 
   private static final Pattern NO_ADDRESS =
       Pattern.compile(
@@ -52,18 +49,13 @@ public final class StartBlocked implements PodRule {
   public Optional<Suspect> check(Failure failure) {
     Container container = failure.container();
     if (container.waiting().startsWith("CreateContainer")) {
-      return Optional.of(
-          blocked(
-              failure,
-              container.waitingMessage(),
-              Optional.of(anyOf(SECURITY_CONTEXT, COMMAND, VOLUMES, IMAGE, ENVIRONMENT))));
+      TemplateFields fields = anyOf(SECURITY_CONTEXT, COMMAND, VOLUMES, IMAGE, ENVIRONMENT);
+      return Optional.of(blocked(failure, container.waitingMessage(), Optional.of(fields)));
     }
     boolean begun =
         failure.pod().containers().stream()
             .anyMatch(one -> one.started().isAfter(Instant.EPOCH) || one.running());
-    if (begun
-        || container.waiting().isEmpty()
-        || failure.situation().within(USUAL, failure.pod().resource().created())) {
+    if (begun || container.waiting().isEmpty()) {
       return Optional.empty();
     }
     return Stream.of("FailedAttachVolume", "FailedMount")
@@ -80,28 +72,20 @@ public final class StartBlocked implements PodRule {
   }
 
   private static Suspect unmounted(Failure failure, String said) {
+    Text summary =
+        Text.of("diagnosis.mount", failure.pod(), failure.workload(), Phrases.quoted(said));
     Suspect suspect =
-        failure
-            .suspect(
-                CauseKind.MOUNT,
-                Text.of("diagnosis.mount", failure.pod(), failure.workload(), Phrases.quoted(said)))
-            .advise(Text.of("diagnosis.mount-advice"));
+        failure.suspect(CauseKind.MOUNT, summary).advise(Text.of("diagnosis.mount-advice"));
     return OF_THE_NODE.matcher(said).find() ? suspect : failure.orRelease(suspect, VOLUMES);
   }
 
   private static Suspect withoutSandbox(Failure failure, String said) {
     if (NO_ADDRESS.matcher(said).find()) {
+      String node = failure.pod().node();
+      Text summary =
+          Text.of("diagnosis.no-address", node, failure.workload(), Phrases.quoted(said));
       return failure
-          .suspect(
-              new Suspect(
-                  CauseKind.POD_ADDRESSES,
-                  "",
-                  "Node/" + failure.pod().node(),
-                  Text.of(
-                      "diagnosis.no-address",
-                      failure.pod().node(),
-                      failure.workload(),
-                      Phrases.quoted(said))))
+          .suspectNode(CauseKind.POD_ADDRESSES, summary)
           .advise(
               said.contains("aws-cni")
                   ? Text.of("diagnosis.no-address-aws")
@@ -118,15 +102,11 @@ public final class StartBlocked implements PodRule {
 
   /** Blames a release only for the fields that the message points at. */
   private static Suspect blocked(Failure failure, String said, Optional<TemplateFields> fields) {
+    String node = failure.pod().node();
+    Text summary = Text.of("diagnosis.start-blocked", node, failure.where(), Phrases.quoted(said));
     Suspect suspect =
         failure
-            .suspect(
-                CauseKind.START_BLOCKED,
-                Text.of(
-                    "diagnosis.start-blocked",
-                    failure.pod().node(),
-                    failure.where(),
-                    Phrases.quoted(said)))
+            .suspect(CauseKind.START_BLOCKED, summary)
             .advise(Text.of("diagnosis.start-blocked-advice"));
     return fields.isEmpty() || OF_THE_NODE.matcher(said).find()
         ? suspect

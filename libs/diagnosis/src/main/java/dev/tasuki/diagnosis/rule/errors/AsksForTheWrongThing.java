@@ -4,9 +4,9 @@ import dev.tasuki.diagnosis.change.ChangedWords;
 import dev.tasuki.diagnosis.log.ErrorKind;
 import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.path.Situation;
-import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.RecentChange;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.Verdict;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -22,12 +22,8 @@ import java.util.stream.Stream;
 public record AsksForTheWrongThing(RecentChange change, Workload logger, List<ErrorLine> errors) {
   public static Optional<AsksForTheWrongThing> of(Situation situation, Workload client) {
     List<Workload> sides =
-        Stream.concat(
-                Stream.of(client),
-                situation.calls(client).stream().flatMap(call -> situation.backends(call).stream()))
-            .distinct()
-            .toList();
-    if (sides.size() == 1 || !situation.mayDoHarm(client)) {
+        Stream.concat(Stream.of(client), situation.callees(client).stream()).toList();
+    if (sides.size() == 1) {
       return Optional.empty();
     }
     for (RecentChange change : RecentChange.of(situation, client).toList()) {
@@ -43,10 +39,10 @@ public record AsksForTheWrongThing(RecentChange change, Workload logger, List<Er
               .findFirst();
       boolean crashes = !situation.failing(client).isEmpty();
       if (logger.isPresent()
-          && errors.stream().noneMatch(error -> error.since().isBefore(change.at()))
-          && errors.stream().anyMatch(error -> crashes || Persistence.of(error, situation.now()))
+          && errors.stream().anyMatch(error -> crashes || error.lasts(situation.now()))
           && !situation.otherErrors(client).containsAll(errors)) {
-        return Optional.of(new AsksForTheWrongThing(change, logger.get(), errors));
+        return Optional.of(new AsksForTheWrongThing(change, logger.get(), errors))
+            .filter(one -> Verdict.stands(situation, one.suspect()));
       }
     }
     return Optional.empty();
@@ -65,7 +61,8 @@ public record AsksForTheWrongThing(RecentChange change, Workload logger, List<Er
                 ? Text.of("diagnosis.error-names-release", change.workload(), changed())
                 : Text.of(
                     "diagnosis.error-names-edit", change.workload(), changed(), change.object()))
-        .because(Phrases.logs(logger, errors.getFirst()));
+        .restsOn(errors)
+        .because(logger, errors.getFirst());
   }
 
   private Text changed() {

@@ -14,6 +14,7 @@ import dev.tasuki.diagnosis.path.PodSetting;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.CallRule;
 import dev.tasuki.diagnosis.rule.ConfigEdit;
+import dev.tasuki.diagnosis.rule.Onset;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
@@ -38,18 +39,12 @@ public final class CredentialsRejected implements CallRule {
 
   @Override
   public Optional<Suspect> check(Situation situation, Call call) {
-    if (call.caller().isEmpty()
-        || !call.failsWith(ErrorKind.CREDENTIALS)
-        || !situation.mayDoHarm(call.caller().get())) {
+    if (call.caller().isEmpty() || !call.failsWith(ErrorKind.CREDENTIALS)) {
       return Optional.empty();
     }
     Workload caller = call.caller().get();
-    return Optional.of(
-        suspect(
-            situation,
-            caller,
-            situation.backends(call),
-            Text.of("diagnosis.rejected", call.address(), caller)));
+    Text rejected = Text.of("diagnosis.rejected", call.address(), caller);
+    return Optional.of(suspect(situation, caller, situation.backends(call), rejected));
   }
 
   /** Whether a release has changed the login that its pods send. */
@@ -64,8 +59,7 @@ public final class CredentialsRejected implements CallRule {
   public static Optional<Suspect> byAServer(Situation situation, Workload client) {
     if (situation.traffic().failing(client).isEmpty()
         && situation.failing(client).isEmpty()
-        && situation.errors(client).stream()
-            .noneMatch(error -> Persistence.of(error, situation.now()))) {
+        && situation.errors(client).stream().noneMatch(error -> error.lasts(situation.now()))) {
       return Optional.empty();
     }
     for (Workload server : situation.examined()) {
@@ -74,20 +68,13 @@ public final class CredentialsRejected implements CallRule {
       }
       List<ErrorLine> rejections =
           situation.errors(server).stream()
-              .filter(
-                  error ->
-                      error.kind() == ErrorKind.CREDENTIALS
-                          && error.event().goesOn(situation.now())
-                          && namesAPodOf(client, error))
+              .filter(error -> error.kind() == ErrorKind.CREDENTIALS)
+              .filter(error -> error.event().goesOn(situation.now()) && namesAPodOf(client, error))
               .toList();
       if (ErrorLine.count(rejections) >= ErrorLine.TELLING) {
-        return Optional.of(
-            suspect(
-                    situation,
-                    client,
-                    List.of(server),
-                    Text.of("diagnosis.rejected", server, client))
-                .because(Phrases.logs(server, rejections.getLast())));
+        Text rejected = Text.of("diagnosis.rejected", server, client);
+        Suspect suspect = suspect(situation, client, List.of(server), rejected);
+        return Optional.of(suspect.because(server, rejections.getLast()));
       }
     }
     return Optional.empty();
@@ -133,15 +120,13 @@ public final class CredentialsRejected implements CallRule {
       ApiObject secret = edited.get().source();
       return new Suspect(CauseKind.CREDENTIALS, secret, rejected)
           .in(caller)
-          .because(Phrases.changed(situation, edited.get().change()))
+          .because(edited.get().text())
           .because(takenFrom(caller))
           .advise(Text.of("diagnosis.credentials-advice", secret, edited.get().workload()));
     }
     for (Workload side : sides) {
       TemplateFields fields = side.equals(caller) ? CREDENTIALS : anyOf(CREDENTIALS, COMMAND);
-      Optional<WorkloadRelease> release =
-          WorkloadRelease.of(situation.cluster(), side)
-              .filter(one -> situation.recent(one.at()) && one.touches(fields));
+      Optional<WorkloadRelease> release = situation.recentRelease(side, fields);
       if (release.isPresent()) {
         return new Suspect(CauseKind.CREDENTIALS, side.resource(), rejected)
             .in(side)
@@ -149,18 +134,18 @@ public final class CredentialsRejected implements CallRule {
       }
     }
     // A server keeps its users and their rights in any kind of setting.
-    Optional<Suspect> ofTheServer =
-        new NewErrors(situation)
-            .ofErrors(caller)
-            .flatMap(
-                onset ->
-                    onset.blameAmong(
-                        onset.way().stream().filter(one -> !one.equals(caller)).toList()));
+    Optional<Onset> began = new NewErrors(situation).ofErrors(caller);
+    List<Workload> servers =
+        began.stream()
+            .flatMap(onset -> onset.way().stream())
+            .filter(one -> !one.equals(caller))
+            .toList();
+    Optional<Suspect> ofTheServer = began.flatMap(onset -> onset.blameAmong(servers));
     if (ofTheServer.isPresent()) {
       return ofTheServer.get();
     }
-    String object =
-        secrets(caller).size() == 1 ? secrets(caller).getFirst() : caller.resource().id();
+    List<String> secrets = PodSetting.secrets(caller);
+    String object = secrets.size() == 1 ? secrets.getFirst() : caller.resource().id();
     return new Suspect(CauseKind.CREDENTIALS, caller.namespace(), object, rejected)
         .in(caller)
         .because(takenFrom(caller))
@@ -176,13 +161,10 @@ public final class CredentialsRejected implements CallRule {
         : edit.staleSuspect();
   }
 
-  private static List<String> secrets(Workload caller) {
-    return PodSetting.sources(caller).stream().filter(id -> id.startsWith("Secret/")).toList();
-  }
-
   private static Text takenFrom(Workload caller) {
-    return secrets(caller).isEmpty()
+    List<String> secrets = PodSetting.secrets(caller);
+    return secrets.isEmpty()
         ? Text.EMPTY
-        : Text.of("diagnosis.secret-suspect", Phrases.some(secrets(caller)));
+        : Text.of("diagnosis.secret-suspect", Phrases.some(secrets));
   }
 }

@@ -10,6 +10,7 @@ import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.ConfigEdit;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -26,17 +27,14 @@ public final class ErrorsRemain {
   public static Optional<Suspect> check(ErrorEvidence evidence) {
     Situation situation = evidence.situation();
     Workload workload = evidence.workload();
-    if (!situation.mayDoHarm(workload)) {
-      return Optional.empty();
-    }
     Optional<ErrorLine> known = TableErrors.mostTelling(situation, workload, evidence.own());
-    Optional<Suspect> change = new ChangeAtFault(evidence).find();
+    Optional<Suspect> change = new ChangeAtFault(situation, workload, evidence).find();
     if (change.isPresent()
         && known.filter(error -> TableErrors.isAnothersFault(workload, error)).isEmpty()) {
       known
           .flatMap(ErrorLine::known)
           .ifPresent(row -> change.get().known(row).because(row.meaning()));
-      return Optional.of(change.get().because(evidence.quoted()));
+      return change;
     }
     Optional<Suspect> explained =
         known.flatMap(
@@ -69,9 +67,7 @@ public final class ErrorsRemain {
     boolean lasts =
         rejections.stream()
             .anyMatch(
-                error ->
-                    error.event().level() != LogLevel.WARNING
-                        && Persistence.of(error, situation.now()));
+                error -> error.event().level() != LogLevel.WARNING && error.lasts(situation.now()));
     if (!(edited || ((began || lasts) && isAClient))
         || !evidence.incoming().isEmpty()
         || situation.depth(evidence.workload()) != 0
@@ -81,7 +77,7 @@ public final class ErrorsRemain {
     Text summary = Text.of("diagnosis.rejected-unnamed", evidence.workload());
     return Optional.of(
         CredentialsRejected.suspect(situation, evidence.workload(), List.of(), summary)
-            .because(Phrases.logs(evidence.workload(), rejections.getLast())));
+            .because(evidence.workload(), rejections.getLast()));
   }
 
   /**
@@ -93,11 +89,8 @@ public final class ErrorsRemain {
     Workload workload = evidence.workload();
     List<ErrorLine> unanswered =
         evidence.own().stream()
-            .filter(
-                error ->
-                    error.kind().unanswered()
-                        && error.event().surged()
-                        && !error.isOfOwnServer(workload))
+            .filter(error -> error.kind().unanswered() && error.event().surged())
+            .filter(error -> !error.isOfOwnServer(workload))
             .toList();
     boolean callsInside =
         situation.calls(workload).stream().anyMatch(call -> !situation.backends(call).isEmpty());
@@ -112,17 +105,13 @@ public final class ErrorsRemain {
                 PodSetting.environment(workload).stream().filter(id -> id.startsWith("Secret/")))
             .toList();
     ErrorLine error = ErrorLine.mostTelling(unanswered).orElseThrow();
+    Text where =
+        places.isEmpty() ? Text.EMPTY : Text.of("diagnosis.unnamed-places", Phrases.some(places));
     return Optional.of(
-        new Suspect(
-                CauseKind.DEPENDENCY, workload.resource(), Text.of("diagnosis.unnamed", workload))
-            .vague()
-            .reason(error.kind().name().toLowerCase(Locale.ROOT))
+        unreached(workload.resource(), error, Text.of("diagnosis.unnamed", workload))
             .in(workload)
-            .because(Phrases.logs(workload, error))
-            .because(
-                places.isEmpty()
-                    ? Text.EMPTY
-                    : Text.of("diagnosis.unnamed-places", Phrases.some(places)))
+            .because(workload, error)
+            .because(where)
             .advise(Text.of("diagnosis.unnamed-advice")));
   }
 
@@ -139,8 +128,9 @@ public final class ErrorsRemain {
 
   /** Whether no workload in the snapshot serves the call, or its host name does not resolve. */
   private static boolean isOutside(Situation situation, Call call) {
-    return call.failsWith(ErrorKind.NAME)
-        || (situation.backends(call).isEmpty() && !call.address().isLocal());
+    return !situation.isAmongMembers(call)
+        && (call.failsWith(ErrorKind.NAME)
+            || (situation.backends(call).isEmpty() && !call.address().isLocal()));
   }
 
   private static Suspect dependency(Workload caller, Call call) {
@@ -159,15 +149,19 @@ public final class ErrorsRemain {
               Text.of("diagnosis.outside-denies", call.address(), caller);
           case TLS, ANSWER, OTHER -> Text.of("diagnosis.outside-fails", call.address(), caller);
         };
-    return new Suspect(CauseKind.DEPENDENCY, call.service().orElse(caller.resource()), summary)
-        .vague()
-        .reason(error.kind().name().toLowerCase(Locale.ROOT))
+    return unreached(call.service().orElse(caller.resource()), error, summary)
         .in(caller)
+        .restsOn(call.errors())
         .because(Phrases.logs(call))
         .because(
             call.setting()
                 .map(setting -> Text.of("diagnosis.origin", setting.text()))
                 .orElse(Text.EMPTY))
         .advise(Text.of("diagnosis.dependency-advice", call.address()));
+  }
+
+  private static Suspect unreached(ApiObject object, ErrorLine error, Text summary) {
+    String how = error.kind().name().toLowerCase(Locale.ROOT);
+    return new Suspect(CauseKind.DEPENDENCY, object, summary).vague().reason(how);
   }
 }

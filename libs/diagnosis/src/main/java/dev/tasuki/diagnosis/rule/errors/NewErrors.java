@@ -1,17 +1,20 @@
 package dev.tasuki.diagnosis.rule.errors;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
-import dev.tasuki.diagnosis.log.ErrorKind;
 import dev.tasuki.diagnosis.log.LogEvent;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.path.FailingRequests;
+import dev.tasuki.diagnosis.path.PodHealth;
 import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Onset;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.Verdict;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,50 +27,89 @@ import java.util.stream.Stream;
  * their way was changed, a server began to complain, or another client of it was changed.
  */
 public record NewErrors(Situation situation) {
+  /** The cause of the requests and the lasting errors on the path that have begun to fail. */
   public Optional<Suspect> find() {
-    List<Onset> onsets =
-        situation.path().stream()
-            .flatMap(this::onsetsOf)
-            .sorted(Comparator.comparing(Onset::at))
-            .toList();
-    return Stream.<Function<Onset, Optional<Suspect>>>of(
-            onset -> onset.blameAmong(onset.way()),
-            NewBackend::find,
-            this::complaintWith,
-            NewErrors::changeOfAnotherClient)
+    Function<Onset, Optional<Suspect>> change = onset -> onset.blameAmong(onset.way());
+    return first(
+            onsets(),
+            List.of(
+                change,
+                ChangedSurroundings::find,
+                this::complaintWith,
+                NewErrors::changeOfAnotherClient))
+        .or(
+            () ->
+                first(
+                    situation.path().stream().flatMap(this::fromItsStart).toList(),
+                    List.of(change)));
+  }
+
+  /** What looks like a dependency outside may be the old address of a Service. */
+  public Optional<Suspect> findAround() {
+    return first(onsets(), List.of(ChangedSurroundings::find));
+  }
+
+  /** The cause of a pod that crashes or is not Ready for no reason that the kubelet knows. */
+  public Optional<Suspect> behind(Failure failure, Text symptom) {
+    Instant noticed = PodHealth.firstFailure(failure.pod());
+    Instant began =
+        situation.errors(failure.workload()).stream()
+            .filter(error -> error.event().surged() && error.lasts(situation.now()))
+            .map(ErrorLine::since)
+            .reduce(noticed, (one, other) -> one.isBefore(other) ? one : other);
+    return first(
+            List.of(new Onset(situation, failure.workload(), began, true, symptom)),
+            List.of(
+                onset -> onset.blameAmong(onset.way()),
+                ChangedSurroundings::find,
+                onset -> complaintWith(onset).filter(_ -> failure.container().end().isEmpty())))
+        .map(
+            suspect ->
+                suspect.because(failure.container().end().isEmpty() ? Text.EMPTY : failure.log()));
+  }
+
+  private List<Onset> onsets() {
+    return situation.path().stream()
+        .flatMap(this::onsetsOf)
+        .sorted(Comparator.comparing(Onset::at))
+        .toList();
+  }
+
+  private Optional<Suspect> first(
+      List<Onset> onsets, List<Function<Onset, Optional<Suspect>>> rules) {
+    return rules.stream()
         .flatMap(rule -> onsets.stream().flatMap(onset -> rule.apply(onset).stream()))
+        .filter(suspect -> Verdict.stands(situation, suspect))
         .findFirst();
   }
 
   /** The last resort: a worker's regular lines have stopped, and errors have taken their place. */
   public Optional<Suspect> stoppedWork() {
-    for (Workload worker : situation.path()) {
-      Optional<Onset> onset = ofErrors(worker).filter(_ -> situation.depth(worker) == 0);
-      for (ErrorLine error : onset.isEmpty() ? List.<ErrorLine>of() : situation.errors(worker)) {
-        Optional<LogEvent> work =
-            error
-                .remarksBeside(situation.cluster())
-                .filter(
-                    line ->
-                        error.since().equals(onset.orElseThrow().at()) && gaveWayTo(line, error))
-                .findFirst();
-        if (work.isPresent()) {
-          return Optional.of(
-              new Suspect(
-                      CauseKind.ERRORS,
-                      worker.resource(),
-                      Text.of("diagnosis.many-failures", worker))
-                  .vague()
-                  .in(worker)
-                  .because(onset.orElseThrow().text())
-                  .because(Text.of("diagnosis.work-stopped", Phrases.quoted(work.get().text())))
-                  .advise(
-                      Text.of(
-                          "diagnosis.read-log",
-                          error.pod(),
-                          error.container(),
-                          worker.namespace())));
-        }
+    return situation.path().stream()
+        .filter(worker -> situation.depth(worker) == 0)
+        .flatMap(worker -> ofErrors(worker).flatMap(this::stoppedWork).stream())
+        .findFirst();
+  }
+
+  private Optional<Suspect> stoppedWork(Onset onset) {
+    Workload worker = onset.workload();
+    for (ErrorLine error : situation.errors(worker)) {
+      Optional<LogEvent> work =
+          error
+              .remarksBeside(situation.cluster())
+              .filter(line -> gaveWayTo(line, error))
+              .findFirst();
+      if (work.isPresent() && error.since().equals(onset.at())) {
+        Text summary = Text.of("diagnosis.many-failures", worker);
+        return Optional.of(
+            new Suspect(CauseKind.ERRORS, worker.resource(), summary)
+                .vague()
+                .in(worker)
+                .since(onset)
+                .restsOn(List.of(error))
+                .because(onset.text())
+                .because(Text.of("diagnosis.work-stopped", Phrases.quoted(work.get().text())))
+                .advise(Phrases.readLog(error)));
       }
     }
     return Optional.empty();
@@ -81,45 +123,49 @@ public record NewErrors(Situation situation) {
         && error.since().plus(Onset.TOGETHER).isBefore(error.at());
   }
 
-  /** Whether lasting errors of its callers began when this release of a workload started. */
-  boolean beganWithTheReleaseOf(Workload released) {
-    return situation.path().stream()
-        .filter(one -> !one.equals(released))
-        .flatMap(one -> ofErrors(one).stream())
-        .map(onset -> onset.changesOf(onset.way()))
-        .anyMatch(
-            changes ->
-                changes.size() == 1 && changes.getFirst().object().equals(released.resource()));
-  }
-
   /** The earliest in its access log, and the earliest among its errors. */
   private Stream<Onset> onsetsOf(Workload workload) {
-    Optional<Onset> ofRequests =
-        situation.traffic().failing(workload).stream()
-            .filter(one -> one.areNew() && situation.traffic().showOnset(one))
-            .min(Comparator.comparing(FailingRequests::since))
-            .map(one -> new Onset(situation, workload, one.since(), Phrases.fails(situation, one)));
-    return Stream.concat(ofRequests.stream(), ofErrors(workload).stream());
+    Optional<Onset> first =
+        ofRequests(workload).filter(Onset::seen).min(Comparator.comparing(Onset::at));
+    return Stream.concat(first.stream(), ofErrors(workload).stream());
+  }
+
+  /** Its requests, or else all its work, have failed for as long as its log goes back. */
+  private Stream<Onset> fromItsStart(Workload workload) {
+    Stream<Onset> ofWork =
+        situation.errors(workload).stream()
+            .filter(error -> error.isAllThatItDoes(situation) && !error.kind().unanswered())
+            .filter(_ -> situation.callers(workload).isEmpty() && situation.mayDoHarm(workload))
+            .map(error -> onset(workload, error));
+    return Stream.concat(ofRequests(workload), ofWork)
+        .min(Comparator.comparing(Onset::at))
+        .stream();
+  }
+
+  private Stream<Onset> ofRequests(Workload workload) {
+    return situation.traffic().failing(workload).stream()
+        .filter(situation.traffic()::showOnset)
+        .map(one -> onset(workload, one));
+  }
+
+  private Onset onset(Workload workload, FailingRequests failures) {
+    Text text = Phrases.fails(situation, failures);
+    return new Onset(situation, workload, failures.since(), failures.areNew(), text);
+  }
+
+  private Onset onset(Workload workload, ErrorLine error) {
+    Text text = Phrases.logsWithReason(situation, workload, error);
+    return new Onset(situation, workload, error.since(), error.event().surged(), text);
   }
 
   /** When the first of its lasting errors began; absent if its log shows no time before them. */
   Optional<Onset> ofErrors(Workload workload) {
     return situation.errors(workload).stream()
-        .filter(
-            error ->
-                situation.mayDoHarm(workload)
-                    && error.event().surged()
-                    && error.event().answers().isEmpty()
-                    && Persistence.of(error, situation.now())
-                    && !beganWithItsWork(workload, error))
+        .filter(error -> error.event().surged() && error.event().answers().isEmpty())
+        .filter(error -> error.lasts(situation.now()) && !beganWithItsWork(workload, error))
         .min(Comparator.comparing(ErrorLine::since))
-        .map(
-            error ->
-                new Onset(
-                    situation,
-                    workload,
-                    error.since(),
-                    Phrases.logsWithReason(situation, workload, error)));
+        .filter(_ -> situation.mayDoHarm(workload))
+        .map(error -> onset(workload, error));
   }
 
   /** A new server is quiet until its first client comes, so its everyday errors look new too. */
@@ -132,50 +178,52 @@ public record NewErrors(Situation situation) {
   private Optional<Suspect> complaintWith(Onset onset) {
     for (Workload server : onset.way()) {
       boolean seenTwice =
-          !server.equals(onset.workload()) || !situation.traffic().failing(server).isEmpty();
-      boolean passesOn = situation.calls(server).stream().anyMatch(Call::fails);
-      Optional<ErrorLine> error = onset.errorOf(server).filter(NewErrors::isNewAndItsOwn);
-      if (seenTwice && !passesOn && error.isPresent()) {
-        return Optional.of(suspect(onset, server, error.get()));
+          !server.equals(onset.workload())
+              || !situation.traffic().failing(server).isEmpty()
+              || !situation.failing(server).isEmpty();
+      List<Call> failing =
+          situation.calls(server).stream()
+              .filter(call -> call.fails() && !situation.isAmongMembers(call))
+              .toList();
+      Optional<ErrorLine> error = onset.complaint(situation.otherErrors(server));
+      if (seenTwice && failing.isEmpty() && error.isPresent()) {
+        Text said = Phrases.quoted(error.get().event().text());
+        Text summary = Text.of("diagnosis.began-with-error", server, said);
+        return Optional.of(suspect(onset, server, summary, error.get()));
+      }
+      // Many servers tell only their client why they refuse it.
+      for (Call call : failing) {
+        Optional<ErrorLine> answer = onset.complaint(call.errors());
+        Optional<Workload> called = situation.backends(call).stream().findFirst();
+        if (answer.isPresent() && called.isPresent()) {
+          Text said = Phrases.quoted(answer.get().event().text());
+          Text summary = Text.of("diagnosis.began-with-answer", called.get(), server, said);
+          return Optional.of(suspect(onset, called.get(), summary, answer.get()));
+        }
       }
     }
     return Optional.empty();
   }
 
-  /** An exhausted pool has its own rule. */
-  private static boolean isNewAndItsOwn(ErrorLine error) {
-    return error.event().surged()
-        && !error.kind().unanswered()
-        && error.kind() != ErrorKind.ANSWER
-        && !ErrorKind.isOfAnExhaustedPool(error.text());
-  }
-
-  private static Suspect suspect(Onset onset, Workload server, ErrorLine error) {
+  private static Suspect suspect(Onset onset, Workload server, Text summary, ErrorLine error) {
     LogEvent event = error.event();
     Suspect suspect =
-        new Suspect(
-                CauseKind.ERRORS,
-                server.resource(),
-                Text.of("diagnosis.began-with-error", server, Phrases.quoted(event.text())))
+        new Suspect(CauseKind.ERRORS, server.resource(), summary)
             .in(server)
+            .since(onset)
             .because(Text.of("diagnosis.error-count", event.count(), Phrases.moment(event.since())))
             .because(server.equals(onset.workload()) ? Text.EMPTY : onset.text())
-            .advise(
-                Text.of("diagnosis.read-log", error.pod(), error.container(), server.namespace()));
+            .advise(Phrases.readLog(error));
     onset.newLoad().forEach(suspect::because);
     return suspect;
   }
 
   /** One program writes to a queue or a database what another can no longer read. */
   private static Optional<Suspect> changeOfAnotherClient(Onset onset) {
-    return onset
-        .blameAmong(onset.otherClients())
-        .map(
-            suspect ->
-                suspect.because(
-                    Text.of(
-                        "diagnosis.other-client",
-                        suspect.workload().orElseThrow(),
-                        onset.workload())));
+    Optional<Suspect> suspect = onset.blameAmong(onset.otherClients());
+    return suspect
+        .flatMap(Suspect::workload)
+        .map(client -> Text.of("diagnosis.other-client", client, onset.workload()))
+        .map(text -> suspect.orElseThrow().because(text));
   }
 }

@@ -4,6 +4,8 @@ import static dev.tasuki.diagnosis.change.TemplateFields.SECURITY_CONTEXT;
 import static dev.tasuki.diagnosis.change.TemplateFields.SPEC;
 import static dev.tasuki.diagnosis.change.TemplateFields.VOLUMES;
 import static dev.tasuki.diagnosis.change.TemplateFields.anyOf;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.change.TemplateFields;
@@ -33,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Follows an error that the table knows to whoever is at fault.
@@ -45,10 +48,12 @@ public record TableErrors(
   /** A client that started so shortly before a server's errors may have brought them. */
   private static final Duration NEWCOMER = Duration.ofMinutes(2);
 
+  /** A rollout, or the kubelet's update of a mounted file, takes effect within this time. */
+  private static final Duration TAKES_EFFECT = Duration.ofMinutes(10);
+
   /** The cause of a call's errors, if the table knows one of them. */
   public static Optional<Suspect> ofCall(Situation situation, Workload caller, Call call) {
     return mostTelling(situation, caller, call.errors())
-        .filter(_ -> situation.mayDoHarm(caller))
         .flatMap(error -> new TableErrors(situation, caller, error, Optional.of(call)).suspect());
   }
 
@@ -56,36 +61,24 @@ public record TableErrors(
   static Optional<ErrorLine> mostTelling(
       Situation situation, Workload workload, List<ErrorLine> errors) {
     List<Pod> failing = situation.failing(workload);
-    Map<KnownError, List<ErrorLine>> byRow = new LinkedHashMap<>();
-    for (ErrorLine error : errors) {
-      if (failing.contains(error.pod())
-          || beganWithTheHarm(situation, error)
-          || (error.event().goesOn(situation.now()) && isSerious(situation, error))) {
-        error
-            .known()
-            .filter(row -> row.fault() != AtFault.NETWORK)
-            .ifPresent(row -> byRow.computeIfAbsent(row, _ -> new ArrayList<>()).add(error));
-      }
-    }
+    Predicate<ErrorLine> countsAlone =
+        error -> failing.contains(error.pod()) || beganWithTheHarm(situation, error);
+    Map<Optional<KnownError>, List<ErrorLine>> byRow =
+        errors.stream()
+            .filter(error -> error.known().isPresent() && !error.isFaultOf(AtFault.NETWORK))
+            .filter(countsAlone.or(error -> isSerious(situation, error)))
+            .collect(groupingBy(ErrorLine::known, LinkedHashMap::new, toList()));
+    Predicate<List<ErrorLine>> enough =
+        same -> ErrorLine.count(same) >= ErrorLine.TELLING || same.stream().anyMatch(countsAlone);
     return ErrorLine.mostTelling(
-        byRow.values().stream()
-            .filter(
-                same ->
-                    ErrorLine.count(same) >= ErrorLine.TELLING
-                        || same.stream()
-                            .anyMatch(
-                                error ->
-                                    failing.contains(error.pod())
-                                        || beganWithTheHarm(situation, error)))
-            .flatMap(List::stream)
-            .toList());
+        byRow.values().stream().filter(enough).flatMap(List::stream).toList());
   }
 
   /** While no request is seen to fail, a warning or a symptom is only a lead. */
   private static boolean isSerious(Situation situation, ErrorLine error) {
     LogLevel level = error.event().level();
-    return situation.traffic().fails()
-        || (error.namesACause() && level != LogLevel.INFO && level != LogLevel.WARNING);
+    boolean grave = error.namesACause() && level != LogLevel.INFO && level != LogLevel.WARNING;
+    return error.event().goesOn(situation.now()) && (grave || situation.traffic().fails());
   }
 
   /** A server says only once that it has begun to refuse. */
@@ -107,27 +100,32 @@ public record TableErrors(
   }
 
   Optional<Suspect> suspect() {
-    KnownError row = error.known().orElseThrow();
+    KnownError row = row();
     Optional<Suspect> found =
         switch (row.fault()) {
           case SERVER ->
               row.symptom() && row.ports().isEmpty()
                   ? Optional.empty()
-                  : Optional.of(ofServer(CauseKind.SERVER, row));
-          case CONNECTIONS -> Optional.of(ofConnections(row));
-          case VOLUME -> Optional.of(ofVolume(row));
-          case CERTIFICATE -> Optional.of(ofCertificate(row));
-          case CREDENTIALS -> ofCredentials(row);
+                  : Optional.of(ofServer(CauseKind.SERVER));
+          case CONNECTIONS -> Optional.of(ofConnections());
+          case VOLUME -> Optional.of(ofVolume());
+          case CERTIFICATE -> Optional.of(ofCertificate());
+          case CREDENTIALS -> ofCredentials();
           case CALLER, INPUT ->
               error.isOfOwnServer(workload)
                   ? Optional.empty()
-                  : Optional.of(withNewcomers(ofItself(CauseKind.REQUEST, row)));
-          case CONFIGURATION -> Optional.of(ofItself(CauseKind.CONFIGURATION, row));
-          case PROGRAM -> Optional.of(ofItself(CauseKind.PROGRAM, row));
+                  : Optional.of(withNewcomers(ofItself(CauseKind.REQUEST)));
+          case CONFIGURATION -> Optional.of(ofItself(CauseKind.CONFIGURATION));
+          case PROGRAM -> Optional.of(ofItself(CauseKind.PROGRAM));
           case NETWORK, NORMAL -> Optional.empty();
         };
-    return found.map(
-        suspect -> row.namesACause() ? suspect.known(row) : suspect.known(row).vague());
+    return found
+        .map(suspect -> suspect.known(row).restsOn(List.of(error)))
+        .map(suspect -> row.namesACause() ? suspect : suspect.vague());
+  }
+
+  private KnownError row() {
+    return error.known().orElseThrow();
   }
 
   /** The workload that answers with the error; absent if it is outside, or not known. */
@@ -141,8 +139,7 @@ public record TableErrors(
 
   /** A proxy passes on the errors of its server, which logs them too. */
   private Workload behindItsProxy(Workload called) {
-    return situation.calls(called).stream()
-        .flatMap(onward -> situation.backends(onward).stream())
+    return situation.callees(called).stream()
         .filter(
             server ->
                 situation.errors(server).stream()
@@ -152,49 +149,37 @@ public record TableErrors(
         .orElse(called);
   }
 
-  private Suspect ofServer(CauseKind kind, KnownError row) {
+  private Suspect ofServer(CauseKind kind) {
     Optional<Workload> server = server();
-    if (server.isEmpty()) {
-      Text where =
-          call.map(one -> Text.of("diagnosis.server-at", one.address(), workload))
-              .orElseGet(() -> Text.of("diagnosis.server-of", workload));
-      return explained(
-          kind, call.flatMap(Call::service).orElse(workload.resource()), where, row, workload);
+    if (server.isPresent()) {
+      return withNewcomers(withChange(inWorkload(kind, server.get()), server.get(), SPEC));
     }
-    Suspect suspect =
-        explained(
-            kind,
-            server.get().resource(),
-            Text.literal(server.get().toString()),
-            row,
-            server.get());
-    return withNewcomers(withChange(suspect, server.get(), SPEC));
+    Text where =
+        call.map(one -> Text.of("diagnosis.server-at", one.address(), workload))
+            .orElseGet(() -> Text.of("diagnosis.server-of", workload));
+    ApiObject object = call.flatMap(Call::service).orElse(workload.resource());
+    return explained(kind, object.namespace(), object.id(), where, workload);
   }
 
   /** All clients of one server are one cause, which has the name of its Service. */
-  private Suspect ofConnections(KnownError row) {
+  private Suspect ofConnections() {
     Optional<ApiObject> service =
         server().flatMap(one -> situation.services().of(one).stream().findFirst());
     if (service.isEmpty()) {
-      return ofServer(CauseKind.CONNECTION_LIMIT, row);
+      return ofServer(CauseKind.CONNECTION_LIMIT);
     }
-    Suspect suspect =
-        new Suspect(
-                CauseKind.CONNECTION_LIMIT,
-                service.get(),
-                Text.of("diagnosis.connections", service.get()))
+    Text summary = Text.of("diagnosis.connections", service.get());
+    Text next = Phrases.next(row(), Optional.empty(), Optional.empty());
+    return withNewcomers(
+        new Suspect(CauseKind.CONNECTION_LIMIT, service.get(), summary)
             .in(workload)
-            .because(Phrases.logs(workload, error))
-            .advise(
-                Phrases.sentences(
-                    Text.of("diagnosis.connections-advice"),
-                    Phrases.next(row, Optional.empty(), Optional.empty())));
-    return withNewcomers(suspect);
+            .because(workload, error)
+            .advise(Phrases.sentences(Text.of("diagnosis.connections-advice"), next)));
   }
 
-  private Suspect ofVolume(KnownError row) {
+  private Suspect ofVolume() {
     if (call.isPresent() && server().isEmpty()) {
-      return ofServer(CauseKind.VOLUME, row);
+      return ofServer(CauseKind.VOLUME);
     }
     Workload owner = server().orElse(workload);
     // A server's own log says more of its disk than what it tells its clients.
@@ -205,107 +190,76 @@ public record TableErrors(
             .findFirst()
             .or(() -> ClaimFull.of(situation, owner, workload, error));
     if (full.isPresent()) {
-      return withChange(full.get().because(row.meaning()), owner, VOLUMES);
+      return withChange(full.get().because(row().meaning()), owner, VOLUMES);
     }
     List<ApiObject> claims =
         owner.live().stream()
-            .flatMap(
-                pod -> pod.resource().at("/spec/volumes").findValuesAsText("claimName").stream())
-            .flatMap(
-                name ->
-                    situation
-                        .cluster()
-                        .find("PersistentVolumeClaim", owner.namespace(), name)
-                        .stream())
+            .map(Pod::resource)
+            .flatMap(situation.cluster()::claims)
             .distinct()
             .toList();
     Suspect suspect =
-        explained(CauseKind.VOLUME, owner.resource(), Text.literal(owner.toString()), row, owner)
+        inWorkload(CauseKind.VOLUME, owner)
             .because(
                 claims.isEmpty() ? Text.EMPTY : Text.of("diagnosis.mounts", Phrases.some(claims)));
     return withChange(suspect, owner, anyOf(VOLUMES, SECURITY_CONTEXT));
   }
 
   /** Either side may have changed: the server its certificate, or the client what it trusts. */
-  private Suspect ofCertificate(KnownError row) {
+  private Suspect ofCertificate() {
     Optional<Workload> server = server();
-    Optional<ConfigEdit> ofClient = changedJustBefore(workload);
-    if (ofClient.isPresent() && server.flatMap(this::changedJustBefore).isEmpty()) {
-      return explained(
-              CauseKind.CERTIFICATE,
-              ofClient.get().source(),
-              Text.of("diagnosis.trust-of", workload, ofClient.get().source()),
-              row,
-              workload)
-          .because(Phrases.changed(situation, ofClient.get().change()));
+    Optional<ConfigEdit> serverEdit = server.flatMap(this::changedJustBefore);
+    Optional<ConfigEdit> clientEdit = changedJustBefore(workload);
+    if (clientEdit.isPresent() && serverEdit.isEmpty()) {
+      ApiObject trust = clientEdit.get().source();
+      Text where = Text.of("diagnosis.trust-of", workload, trust);
+      return explained(CauseKind.CERTIFICATE, trust.namespace(), trust.id(), where, workload)
+          .because(clientEdit.get().text());
     }
-    if (server.isEmpty()) {
-      return ofServer(CauseKind.CERTIFICATE, row);
+    List<String> secrets = server.map(TableErrors::likelyCertificates).orElse(List.of());
+    if (server.isEmpty() || secrets.size() != 1) {
+      return ofServer(CauseKind.CERTIFICATE);
     }
-    List<String> secrets =
-        PodSetting.sources(server.get()).stream()
-            .filter(
-                id ->
-                    id.startsWith("Secret/") && !PodSetting.environment(server.get()).contains(id))
-            .toList();
-    List<String> likely =
-        secrets.size() == 1
-            ? secrets
-            : secrets.stream().filter(id -> id.matches(".*(tls|ssl|cert).*")).toList();
-    if (likely.size() != 1) {
-      return ofServer(CauseKind.CERTIFICATE, row);
-    }
-    Text where = Text.of("diagnosis.certificate-of", server.get(), likely.getFirst());
-    Suspect suspect =
-        new Suspect(
-            CauseKind.CERTIFICATE,
-            server.get().namespace(),
-            likely.getFirst(),
-            Text.of("diagnosis.known", where, row.meaning()));
-    return withEvidence(suspect, row, server.get())
-        .because(
-            changedJustBefore(server.get())
-                .map(edit -> Phrases.changed(situation, edit.change()))
-                .orElse(Text.EMPTY));
+    Workload owner = server.get();
+    Text where = Text.of("diagnosis.certificate-of", owner, secrets.getFirst());
+    return explained(CauseKind.CERTIFICATE, owner.namespace(), secrets.getFirst(), where, owner)
+        .because(serverEdit.map(ConfigEdit::text).orElse(Text.EMPTY));
+  }
+
+  private static List<String> likelyCertificates(Workload server) {
+    List<String> mounted = new ArrayList<>(PodSetting.secrets(server));
+    mounted.removeAll(PodSetting.environment(server));
+    return mounted.size() == 1
+        ? mounted
+        : mounted.stream().filter(id -> id.matches(".*(tls|ssl|cert).*")).toList();
   }
 
   /** A server's log does not say which workload it has rejected. */
-  private Optional<Suspect> ofCredentials(KnownError row) {
+  private Optional<Suspect> ofCredentials() {
     if (error.isOfOwnServer(workload)) {
       return Optional.empty();
     }
+    Text summary = Text.of("diagnosis.known", workload, row().meaning());
     return Optional.of(
-        CredentialsRejected.suspect(
-                situation,
-                workload,
-                server().stream().toList(),
-                Text.of("diagnosis.known", workload, row.meaning()))
-            .because(Phrases.logs(workload, error)));
+        CredentialsRejected.suspect(situation, workload, server().stream().toList(), summary)
+            .because(workload, error));
   }
 
-  private Suspect ofItself(CauseKind kind, KnownError row) {
-    return withChange(
-        explained(kind, workload.resource(), Text.literal(workload.toString()), row, workload),
-        workload,
-        SPEC);
+  private Suspect ofItself(CauseKind kind) {
+    return withChange(inWorkload(kind, workload), workload, SPEC);
+  }
+
+  private Suspect inWorkload(CauseKind kind, Workload atFault) {
+    String name = atFault.toString();
+    return explained(kind, atFault.namespace(), name, Text.literal(name), atFault);
   }
 
   private Suspect explained(
-      CauseKind kind, ApiObject object, Text where, KnownError row, Workload atFault) {
-    return withEvidence(
-        new Suspect(kind, object, Text.of("diagnosis.known", where, row.meaning())), row, atFault);
-  }
-
-  private Suspect withEvidence(Suspect suspect, KnownError row, Workload atFault) {
-    Text next = Phrases.next(row, atFault.live().stream().findFirst(), call.map(Call::address));
-    return suspect
+      CauseKind kind, String namespace, String object, Text where, Workload atFault) {
+    return new Suspect(kind, namespace, object, Text.of("diagnosis.known", where, row().meaning()))
         .in(atFault)
-        .because(Phrases.logs(workload, error))
-        .advise(
-            next.isEmpty()
-                ? Text.of(
-                    "diagnosis.read-log", error.pod(), error.container(), workload.namespace())
-                : next);
+        .because(workload, error)
+        .advise(Phrases.next(error, atFault.live().stream().findFirst(), call.map(Call::address)));
   }
 
   /** When the error began, or else the failures that it goes with. */
@@ -317,11 +271,13 @@ public record TableErrors(
 
   private Optional<ConfigEdit> changedJustBefore(Workload changed) {
     return ConfigEdit.of(situation, changed)
-        .filter(
-            edit ->
-                ErrorEvidence.follows(edit.at(), onset())
-                    && edit.stale().size() < changed.live().size())
+        .filter(edit -> isJustBefore(edit.at()) && !edit.pods().isEmpty())
         .findFirst();
+  }
+
+  /** Times of the API are in whole seconds. */
+  private boolean isJustBefore(Instant change) {
+    return !onset().plusSeconds(1).isBefore(change) && onset().isBefore(change.plus(TAKES_EFFECT));
   }
 
   /**
@@ -331,27 +287,18 @@ public record TableErrors(
   private Suspect withChange(Suspect suspect, Workload changed, TemplateFields fields) {
     Optional<ConfigEdit> edit = changedJustBefore(changed);
     Optional<WorkloadRelease> release =
-        WorkloadRelease.of(situation.cluster(), changed)
-            .filter(
-                one ->
-                    one.touches(fields)
-                        && ErrorEvidence.follows(one.at(), onset())
-                        && edit.filter(later -> later.at().isAfter(one.at())).isEmpty());
+        situation
+            .recentRelease(changed, fields)
+            .filter(one -> isJustBefore(one.at()))
+            .filter(one -> edit.filter(later -> later.at().isAfter(one.at())).isEmpty());
     if (release.isEmpty()) {
-      return suspect.because(
-          edit.map(one -> Phrases.changed(situation, one.change())).orElse(Text.EMPTY));
+      return suspect.because(edit.map(ConfigEdit::text).orElse(Text.EMPTY));
     }
-    boolean fromItsStart =
-        !error.event().surged()
-            && release.get().pods().contains(error.pod())
-            && situation.traffic().fails();
+    boolean fromItsStart = !error.event().surged() && release.get().pods().contains(error.pod());
     boolean undoable =
         suspect.kind() != CauseKind.SERVER
             && (suspect.kind() != CauseKind.VOLUME || fromItsStart)
-            && error.namesACause()
-            && (fromItsStart
-                || situation.traffic().onset().isPresent()
-                || new NewErrors(situation).beganWithTheReleaseOf(changed));
+            && error.namesACause();
     return undoable
         ? suspect.blame(situation, changed, release.get(), fields)
         : suspect.because(Phrases.released(situation, changed, release.get(), fields));
@@ -372,12 +319,8 @@ public record TableErrors(
           && other.namespace().equals(workload.namespace())
           && !other.equals(workload)
           && situation.services().of(other).isEmpty()) {
-        suspect.because(
-            Text.of(
-                "diagnosis.newcomer",
-                other,
-                DurationText.write(
-                    Duration.ofSeconds(Duration.between(started, onset).toSeconds()))));
+        Duration lead = Duration.ofSeconds(Duration.between(started, onset).toSeconds());
+        suspect.because(Text.of("diagnosis.newcomer", other, DurationText.write(lead)));
       }
     }
     return suspect;

@@ -3,7 +3,6 @@ package dev.tasuki.diagnosis.rule.metrics;
 import dev.tasuki.diagnosis.metrics.Series;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.snapshot.Workload;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -56,20 +55,14 @@ final class CallGraph {
 
   /** Direct or not, the nearest first. */
   List<Workload> allCallers(Workload workload) {
-    return reached(workload, this::callers).stream().skip(1).toList();
+    return withAllCallers(workload).stream().skip(1).toList();
+  }
+
+  List<Workload> withAllCallers(Workload workload) {
+    return Situation.reached(List.of(workload), this::callers);
   }
 
   List<Workload> withAllCallees(Workload workload) {
-    return reached(workload, this::callees);
-  }
-
-  private static List<Workload> reached(Workload from, Function<Workload, Set<Workload>> next) {
-    List<Workload> reached = new ArrayList<>(List.of(from));
-    for (int i = 0; i < reached.size(); i++) {
-      next.apply(reached.get(i)).stream()
-          .filter(one -> !reached.contains(one))
-          .forEachOrdered(reached::add);
-    }
-    return reached;
+    return Situation.reached(List.of(workload), this::callees);
   }
 }

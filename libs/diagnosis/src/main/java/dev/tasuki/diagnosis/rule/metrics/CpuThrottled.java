@@ -61,13 +61,8 @@ final class CpuThrottled {
       return Optional.empty();
     }
     return measured.all(workload, Signal.THROTTLED).stream()
-        .flatMap(
-            series ->
-                measured
-                    .unlessOfAStart(
-                        workload,
-                        Rise.fromZero(series, release.get().at(), measured.situation().now()))
-                    .stream())
+        .map(series -> Rise.fromZero(series, release.get().at(), measured.situation().now()))
+        .flatMap(rise -> measured.unlessOfAStart(workload, rise).stream())
         .findFirst();
   }
 
@@ -102,12 +97,7 @@ final class CpuThrottled {
     measured
         .of(workload, Signal.CPU, container)
         .ifPresent(
-            cpu ->
-                cpu.median(throttled.since(), throttled.until())
-                    .ifPresent(
-                        used ->
-                            suspect.because(
-                                Text.of("diagnosis.uses", cpu.title(), cpu.shown(used)))));
+            cpu -> cpu.medianDuring(throttled).ifPresent(used -> suspect.because(cpu.text(used))));
     if (measured
         .of(workload, Signal.REQUESTS)
         .filter(one -> isAsBefore(one, throttled))
@@ -124,12 +114,11 @@ final class CpuThrottled {
 
   /** Compared with its oldest values, since noise can hide a rise. */
   private static boolean isAsBefore(Series requests, Rise throttled) {
-    Instant began = Instant.ofEpochSecond(requests.times().getFirst());
+    Instant began = requests.start();
     double before =
         requests
             .median(began, began.plus(Duration.between(began, throttled.since()).dividedBy(2)))
             .orElse(0);
-    return requests.median(throttled.since(), throttled.until()).orElse(Double.POSITIVE_INFINITY)
-        <= 1.2 * before;
+    return requests.medianDuring(throttled).orElse(Double.POSITIVE_INFINITY) <= 1.2 * before;
   }
 }

@@ -51,16 +51,11 @@ public record GrowingQueue(
               .filter(one -> countsConsumersOf(one, backlog))
               .findFirst();
       boolean totalOfTheOthers = backlog.part().isEmpty() && backlogs.size() > 1;
-      Trend.in(backlog, measured.situation().now())
-          .filter(trend -> !totalOfTheOthers && grows(trend, isAbandoned(consumers)))
-          .ifPresent(
-              trend ->
-                  found.add(
-                      new GrowingQueue(
-                          broker,
-                          trend,
-                          consumers,
-                          QueueClients.of(measured.situation(), broker, backlog))));
+      Optional<Trend> trend = Trend.in(backlog, measured.situation().now());
+      if (trend.isPresent() && !totalOfTheOthers && grows(trend.get(), isAbandoned(consumers))) {
+        QueueClients clients = QueueClients.of(measured.situation(), broker, backlog);
+        found.add(new GrowingQueue(broker, trend.get(), consumers, clients));
+      }
     }
     found.sort(Comparator.comparingDouble(one -> one.trend.from() - one.trend.series().last()));
     return found;
@@ -114,18 +109,15 @@ public record GrowingQueue(
     return new MeasuredHarm(trend.text(), SeriesExcerpt.of(trend));
   }
 
+  private static Text nowAndAtMost(Series consumers) {
+    String most = consumers.shown(Collections.max(consumers.values()));
+    return Text.of("diagnosis.queue-consumers", consumers.shownLast(), most);
+  }
+
   /** For a consumer in which objects and logs show no fault. */
   public Suspect suspect(SnapshotMetrics measured) {
     Text queue = trend.series().queue();
-    Text count =
-        consumers
-            .map(
-                one ->
-                    Text.of(
-                        "diagnosis.queue-consumers",
-                        one.shown(one.last()),
-                        one.shown(Collections.max(one.values()))))
-            .orElse(Text.EMPTY);
+    Text count = consumers.map(GrowingQueue::nowAndAtMost).orElse(Text.EMPTY);
     Optional<Workload> found = consumer();
     if (found.isEmpty()) {
       return new Suspect(

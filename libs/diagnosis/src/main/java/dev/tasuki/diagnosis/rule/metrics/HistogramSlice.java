@@ -82,20 +82,15 @@ record HistogramSlice(Map<String, String> labels, List<Series> series) {
 
   /** Without refusals and errors, which are fast, so that the end of an outage is no slowdown. */
   HistogramSlice withoutFailures() {
-    return new HistogramSlice(
-        labels,
-        series.stream()
-            .filter(
-                one ->
-                    one.labels().entrySet().stream()
-                        .noneMatch(
-                            label ->
-                                label
-                                        .getValue()
-                                        .matches(
-                                            "(?i)[45][0-9x]{2}|.*(error|fail).*|unavailable|internal")
-                                    && HistogramLabels.namesAnOutcome(label.getKey())))
-            .toList());
+    return new HistogramSlice(labels, series.stream().filter(one -> !isOfFailures(one)).toList());
+  }
+
+  private static boolean isOfFailures(Series one) {
+    return one.labels().entrySet().stream()
+        .filter(
+            label ->
+                label.getValue().matches("(?i)[45][0-9x]{2}|.*(error|fail).*|unavailable|internal"))
+        .anyMatch(label -> HistogramLabels.namesAnOutcome(label.getKey()));
   }
 
   HistogramSlice since(Instant time) {

@@ -79,15 +79,12 @@ final class MemoryLeak {
     measured
         .of(workload, Signal.RESTARTS, memory.part())
         .filter(restarts -> restarts.last() > 0)
-        .ifPresent(
-            restarts ->
-                suspect.because(
-                    Text.of("diagnosis.uses", restarts.title(), restarts.shown(restarts.last()))));
-    release.ifPresent(
-        one ->
-            suspect
-                .reason("release")
-                .blame(measured.situation(), workload, one, TemplateFields.SPEC));
+        .ifPresent(restarts -> suspect.because(restarts.text(restarts.last())));
+    if (release.isPresent()) {
+      suspect
+          .reason("release")
+          .blame(measured.situation(), workload, release.get(), TemplateFields.SPEC);
+    }
     return Optional.of(suspect);
   }
 
@@ -102,20 +99,16 @@ final class MemoryLeak {
    * started.
    */
   private static boolean wasFreedBefore(Workload workload, Trend trend) {
-    Instant started =
-        ApiFields.latest(
-            workload.live().stream()
-                .flatMap(pod -> pod.containers().stream())
-                .map(Container::started));
     // The series of a pod that is gone stays for some minutes.
-    return trend.series().between(started.plus(Duration.ofMinutes(5)), trend.since()).stream()
+    Instant settled = workload.lastStart().plus(Duration.ofMinutes(5));
+    return trend.series().between(settled, trend.since()).stream()
         .anyMatch(value -> value >= 0.95 * trend.series().last());
   }
 
   private static Optional<Instant> lastKill(
       SnapshotMetrics measured, Workload workload, String container) {
-    return workload.live().stream()
-        .flatMap(pod -> pod.containers().stream())
+    return workload
+        .liveContainers()
         .filter(one -> one.name().equals(container) && one.outOfMemory())
         .map(Container::ended)
         .filter(measured.situation()::recent)

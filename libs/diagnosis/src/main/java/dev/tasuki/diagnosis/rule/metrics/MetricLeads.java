@@ -55,18 +55,14 @@ public final class MetricLeads {
           .ifPresent(trend -> own.add(trend.text()));
     }
     List<Seen> seen = new ArrayList<>();
-    own.stream()
-        .findFirst()
-        .ifPresent(text -> seen.add(new Seen(workload.namespace(), workload.toString(), text)));
+    if (!own.isEmpty()) {
+      seen.add(new Seen(workload.namespace(), workload.toString(), own.getFirst()));
+    }
     VolumeFills.claims(measured, workload)
         .forEach(claim -> ofClaim(measured, claim).ifPresent(seen::add));
-    workload.live().stream()
-        .map(Pod::node)
-        .distinct()
-        .forEach(
-            node ->
-                ofNode(measured, node)
-                    .ifPresent(text -> seen.add(new Seen("", "Node/" + node, text))));
+    for (String node : workload.live().stream().map(Pod::node).distinct().toList()) {
+      ofNode(measured, node).ifPresent(text -> seen.add(new Seen("", "Node/" + node, text)));
+    }
     return seen;
   }
 
@@ -77,9 +73,7 @@ public final class MetricLeads {
         .filter(
             series -> series.median(now.minus(Duration.ofMinutes(5)), now).orElse(0) >= AT_LIMIT)
         .findFirst()
-        .map(
-            series ->
-                Text.of("diagnosis.nearly-always", series.title(), series.shown(series.last())));
+        .map(series -> Text.of("diagnosis.nearly-always", series.title(), series.shownLast()));
   }
 
   /** The metrics API has only the present use, and no throttling. */
@@ -103,22 +97,15 @@ public final class MetricLeads {
         || free.get().last() > VolumeFills.FULL * size.get().last()) {
       return Optional.empty();
     }
-    return Optional.of(
-        new Seen(
-            claim.namespace(),
-            claim.id(),
-            Text.of(
-                "diagnosis.volume-full",
-                claim,
-                free.get().shown(free.get().last()),
-                size.get().shown(size.get().last()))));
+    Text text =
+        Text.of("diagnosis.volume-full", claim, free.get().shownLast(), size.get().shownLast());
+    return Optional.of(new Seen(claim.namespace(), claim.id(), text));
   }
 
   private static Optional<Text> ofNode(SnapshotMetrics measured, String node) {
     Optional<Rise> busy =
         measured
-            .ofNode(node, Signal.BUSY)
-            .flatMap(measured::rise)
+            .riseOfNode(node, Signal.BUSY)
             .filter(rise -> rise.level() >= AT_LIMIT && !rise.over());
     if (busy.isPresent()) {
       return Optional.of(busy.get().text());
@@ -126,6 +113,6 @@ public final class MetricLeads {
     return measured
         .ofNode(node, Signal.NODE_MEMORY_FREE)
         .filter(free -> free.last() <= LITTLE_MEMORY)
-        .map(free -> Text.of("diagnosis.uses", free.title(), free.shown(free.last())));
+        .map(free -> free.text(free.last()));
   }
 }

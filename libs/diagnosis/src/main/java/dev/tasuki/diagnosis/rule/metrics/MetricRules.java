@@ -46,12 +46,11 @@ public final class MetricRules {
     found.addAll(neighbours);
     for (Workload workload : measured.workloads()) {
       if (open.test(workload)) {
-        Overloaded.check(measured, workload, explained)
-            .ifPresent(
-                suspect -> {
-                  found.add(suspect);
-                  lacking.add(workload);
-                });
+        Optional<Suspect> overloaded = Overloaded.check(measured, workload, explained);
+        if (overloaded.isPresent()) {
+          found.add(overloaded.get());
+          lacking.add(workload);
+        }
       }
     }
     boolean named = !found.isEmpty();

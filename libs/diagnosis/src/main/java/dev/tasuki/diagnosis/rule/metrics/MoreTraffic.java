@@ -80,21 +80,7 @@ final class MoreTraffic {
 
   private static ProposedFix fix(
       SnapshotMetrics measured, Workload workload, Rise more, boolean mayWait) {
-    Optional<ApiObject> scaler =
-        measured
-            .situation()
-            .cluster()
-            .all("HorizontalPodAutoscaler", workload.namespace())
-            .filter(
-                one ->
-                    workload
-                        .resource()
-                        .id()
-                        .equals(
-                            one.text("/spec/scaleTargetRef/kind")
-                                + "/"
-                                + one.text("/spec/scaleTargetRef/name")))
-            .findFirst();
+    Optional<ApiObject> scaler = measured.situation().cluster().autoscalers(workload).findFirst();
     if (scaler.isPresent()) {
       return ProposedFix.manual(
           Text.of(

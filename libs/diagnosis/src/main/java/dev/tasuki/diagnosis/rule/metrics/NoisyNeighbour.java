@@ -41,17 +41,13 @@ final class NoisyNeighbour {
       SnapshotMetrics measured, Workload victim, Rise latency, String node) {
     Optional<Rise> busy =
         measured
-            .ofNode(node, Signal.BUSY)
-            .flatMap(measured::rise)
+            .riseOfNode(node, Signal.BUSY)
             .filter(
                 rise ->
                     rise.level() >= SATURATED
                         ? rise.beganBy(latency)
                         : rise.beganWith(latency) && isStarved(measured, victim, latency));
-    if (busy.isEmpty()) {
-      return Optional.empty();
-    }
-    Optional<Series> hog = hog(measured, victim, node, busy.get());
+    Optional<Series> hog = busy.flatMap(rise -> hog(measured, victim, node, rise));
     if (hog.isEmpty()) {
       return Optional.empty();
     }
@@ -64,11 +60,7 @@ final class NoisyNeighbour {
                 Text.of("diagnosis.neighbour", cpu.object(), cpu.namespace(), node, victim))
             .in(victim)
             .reason(node)
-            .because(
-                Text.of(
-                    "diagnosis.uses",
-                    cpu.title(),
-                    cpu.shown(cpu.median(busy.get().since(), busy.get().until()).orElseThrow())))
+            .because(cpu.text(cpu.medianDuring(busy.get()).orElseThrow()))
             .because(busy.get())
             .because(latency)
             .advise(Text.of("diagnosis.neighbour-advice", node));
@@ -82,10 +74,7 @@ final class NoisyNeighbour {
   static Text unproved(SnapshotMetrics measured, Workload victim, Rise latency) {
     for (String node : Placement.slowNodes(measured, victim, latency)) {
       Optional<Rise> busy =
-          measured
-              .ofNode(node, Signal.BUSY)
-              .flatMap(measured::rise)
-              .filter(rise -> rise.beganWith(latency));
+          measured.riseOfNode(node, Signal.BUSY).filter(rise -> rise.beganWith(latency));
       Optional<Series> hog = busy.flatMap(rise -> hog(measured, victim, node, rise));
       if (hog.isPresent()) {
         return Text.of(
@@ -114,8 +103,7 @@ final class NoisyNeighbour {
             cpu -> {
               double before =
                   cpu.median(Instant.EPOCH, latency.since().minus(latency.blur())).orElse(0);
-              return before >= WORKING
-                  && cpu.median(latency.since(), latency.until()).orElse(before) <= before / 2;
+              return before >= WORKING && cpu.medianDuring(latency).orElse(before) <= before / 2;
             });
   }
 
@@ -134,8 +122,7 @@ final class NoisyNeighbour {
   /** A pod without values before was not among the busiest then. */
   private static double growth(Series cpu, Rise busy) {
     Instant before = busy.since().minus(busy.blur());
-    return cpu.median(busy.since(), busy.until()).orElse(0)
-        - cpu.median(Instant.EPOCH, before).orElse(0);
+    return cpu.medianDuring(busy).orElse(0) - cpu.median(Instant.EPOCH, before).orElse(0);
   }
 
   /** Whether the pod serves the same requests as the victim. If so, it is not a noisy neighbour. */

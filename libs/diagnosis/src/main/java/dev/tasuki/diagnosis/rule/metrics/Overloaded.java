@@ -7,7 +7,6 @@ import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
-import dev.tasuki.diagnosis.snapshot.Container;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
@@ -120,12 +119,7 @@ final class Overloaded {
   /** Whether a release or a pod start explains the timeouts, or pods have been added since. */
   private static boolean followsAChange(
       SnapshotMetrics measured, Workload workload, Strain strain) {
-    Instant started =
-        ApiFields.latest(
-            workload.live().stream()
-                .flatMap(pod -> pod.containers().stream())
-                .map(Container::started));
-    return started.plus(SnapshotMetrics.WARM_UP).isAfter(strain.until())
+    return workload.lastStart().plus(SnapshotMetrics.WARM_UP).isAfter(strain.until())
         || measured
             .releaseBefore(workload, strain.since(), strain.blur().plusMinutes(3))
             .isPresent();

@@ -41,7 +41,7 @@ record Placement(SnapshotMetrics measured, List<Workload> slower, Rise worst) {
   private static OptionalDouble latencyOf(SnapshotMetrics measured, Pod pod, Rise during) {
     return measured
         .of(pod.resource(), Signal.LATENCY)
-        .map(series -> series.median(during.since(), during.until()))
+        .map(series -> series.medianDuring(during))
         .orElse(OptionalDouble.empty());
   }
 
@@ -74,9 +74,7 @@ record Placement(SnapshotMetrics measured, List<Workload> slower, Rise worst) {
             .flatMap(
                 node ->
                     Stream.of(Signal.RETRANSMITS, Signal.NODE_DROPS)
-                        .flatMap(
-                            signal ->
-                                measured.ofNode(node, signal).flatMap(measured::rise).stream()))
+                        .flatMap(signal -> measured.riseOfNode(node, signal).stream()))
             .filter(rise -> rise.beganBy(worst))
             .max(Comparator.comparingDouble(Rise::growth));
     if (loss.isEmpty()) {
@@ -87,17 +85,14 @@ record Placement(SnapshotMetrics measured, List<Workload> slower, Rise worst) {
     if (inside.size() < 2) {
       return Optional.empty();
     }
-    return Optional.of(
-        suspect(
-            new Suspect(
-                    CauseKind.NODE_SLOW,
-                    "",
-                    "Node/" + node,
-                    Text.of("diagnosis.node-loss", node, Phrases.some(inside)))
-                .reason("loss")
-                .because(loss.get())
-                .advise(Text.of("diagnosis.node-slow-advice", node)),
-            inside));
+    Text summary = Text.of("diagnosis.node-loss", node, Phrases.some(inside));
+    return Optional.of(suspect(slowNode(node, "loss", summary).because(loss.get()), inside));
+  }
+
+  private static Suspect slowNode(String node, String reason, Text summary) {
+    return new Suspect(CauseKind.NODE_SLOW, "", "Node/" + node, summary)
+        .reason(reason)
+        .advise(Text.of("diagnosis.node-slow-advice", node));
   }
 
   /**
@@ -115,14 +110,8 @@ record Placement(SnapshotMetrics measured, List<Workload> slower, Rise worst) {
     }
     String node = fitting.getFirst();
     List<Workload> called = slowCallsAcross(node).stream().map(Edge::callee).distinct().toList();
-    Suspect suspect =
-        new Suspect(
-                CauseKind.NODE_SLOW,
-                "",
-                "Node/" + node,
-                Text.of("diagnosis.node-network", node, Phrases.some(called)))
-            .reason("latency")
-            .advise(Text.of("diagnosis.node-slow-advice", node));
+    Text summary = Text.of("diagnosis.node-network", node, Phrases.some(called));
+    Suspect suspect = slowNode(node, "latency", summary);
     if (fitting.size() > 1) {
       // Between two nodes, nothing tells at which end the delay is.
       suspect
@@ -187,33 +176,18 @@ record Placement(SnapshotMetrics measured, List<Workload> slower, Rise worst) {
             .max(Comparator.comparingLong(one -> slowPods(one::equals)));
     if (node.isPresent()) {
       List<Workload> inside = slowIn(node.get()::equals);
-      return Optional.of(
-          suspect(
-              new Suspect(
-                      CauseKind.NODE_SLOW,
-                      "",
-                      "Node/" + node.get(),
-                      Text.of("diagnosis.node-slow", node.get(), Phrases.some(inside)))
-                  .reason("latency")
-                  .advise(Text.of("diagnosis.node-slow-advice", node.get())),
-              inside));
+      Text summary = Text.of("diagnosis.node-slow", node.get(), Phrases.some(inside));
+      return Optional.of(suspect(slowNode(node.get(), "latency", summary), inside));
     }
     for (String zone :
         candidates().stream().map(this::zone).filter(one -> !one.isEmpty()).distinct().toList()) {
       Predicate<String> within = one -> zone(one).equals(zone);
       if (explains(within)) {
-        return Optional.of(
-            suspect(
-                new Suspect(
-                        CauseKind.ZONE_SLOW,
-                        "",
-                        "Zone/" + ShortText.of(zone, 63),
-                        Text.of(
-                            "diagnosis.zone-slow",
-                            ShortText.of(zone, 63),
-                            Phrases.some(slowIn(within))))
-                    .advise(Text.of("diagnosis.zone-slow-advice")),
-                slowIn(within)));
+        String name = ShortText.of(zone, 63);
+        List<Workload> inside = slowIn(within);
+        Text summary = Text.of("diagnosis.zone-slow", name, Phrases.some(inside));
+        Suspect suspect = new Suspect(CauseKind.ZONE_SLOW, "", "Zone/" + name, summary);
+        return Optional.of(suspect(suspect.advise(Text.of("diagnosis.zone-slow-advice")), inside));
       }
     }
     return Optional.empty();

@@ -88,8 +88,7 @@ record SlowRouteSearch(SnapshotMetrics measured, Workload workload) {
   }
 
   private boolean isAskedAbout() {
-    return measured.depth(workload) == 0
-        && !measured.situation().cluster().snapshot().asked().of().isEmpty();
+    return measured.depth(workload) == 0 && !measured.situation().isOfWholeNamespace();
   }
 
   private Optional<SlowRoute> changed(HistogramSlice timings) {
@@ -183,10 +182,7 @@ record SlowRouteSearch(SnapshotMetrics measured, Workload workload) {
   }
 
   private Stream<Instant> starts() {
-    return workload.live().stream()
-        .flatMap(pod -> pod.containers().stream())
-        .filter(Container::running)
-        .map(Container::started);
+    return workload.liveContainers().filter(Container::running).map(Container::started);
   }
 
   private Instant firstStart() {

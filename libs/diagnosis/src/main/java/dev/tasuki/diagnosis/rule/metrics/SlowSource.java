@@ -5,8 +5,8 @@ import dev.tasuki.diagnosis.change.TemplateFields;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.metrics.Rise;
 import dev.tasuki.diagnosis.metrics.Signal;
-import dev.tasuki.diagnosis.rule.ConfigEdit;
 import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.RecentChange;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
@@ -53,12 +53,8 @@ record SlowSource(SnapshotMetrics measured, List<Workload> slower) {
     }
     if (sources.size() > 1 && slower.stream().allMatch(one -> slowerCallees(one).isEmpty())) {
       Workload first = deepest(sources);
-      return List.of(
-          own(first)
-              .because(
-                  Text.of(
-                      "diagnosis.slow-unordered",
-                      Phrases.some(sources.stream().filter(one -> !one.equals(first)).toList()))));
+      List<Workload> others = sources.stream().filter(one -> !one.equals(first)).toList();
+      return List.of(own(first).because(Text.of("diagnosis.slow-unordered", Phrases.some(others))));
     }
     return sources.stream().map(this::own).toList();
   }
@@ -217,17 +213,14 @@ record SlowSource(SnapshotMetrics measured, List<Workload> slower) {
           .reason("release")
           .blame(measured.situation(), workload, release.get(), TemplateFields.SPEC);
     } else {
-      ConfigEdit.of(measured.situation(), workload)
-          .filter(
-              edit ->
-                  !edit.at().isAfter(latency.since())
-                      && edit.at().plus(latency.blur()).plusSeconds(180).isAfter(latency.since()))
+      RecentChange.before(
+              measured.situation(), workload, latency.since(), latency.blur().plusMinutes(3))
           .findFirst()
           .ifPresent(
               edit ->
                   suspect
                       .reason("configuration")
-                      .because(Phrases.changed(measured.situation(), edit.change()))
+                      .because(edit.text())
                       .fix(edit.suspect(summary).proposal()));
     }
     return MetricRules.fixIfItGoesOn(suspect, latency);

@@ -1,12 +1,11 @@
 package dev.tasuki.diagnosis.rule.metrics;
 
-import dev.tasuki.diagnosis.change.TemplateFields;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.metrics.Rise;
 import dev.tasuki.diagnosis.metrics.Series;
 import dev.tasuki.diagnosis.metrics.Signal;
 import dev.tasuki.diagnosis.path.Situation;
-import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.rule.RecentChange;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Container;
 import dev.tasuki.diagnosis.snapshot.Workload;
@@ -109,6 +108,10 @@ public final class SnapshotMetrics {
     return find("/Node/" + node, signal);
   }
 
+  Optional<Rise> riseOfNode(String node, Signal signal) {
+    return ofNode(node, signal).flatMap(this::rise);
+  }
+
   private Optional<Series> find(String key, Signal signal) {
     return byObject.getOrDefault(key, List.of()).stream()
         .filter(one -> one.signal() == signal)
@@ -142,18 +145,13 @@ public final class SnapshotMetrics {
             .anyMatch(pod -> pod.resource().created().isAfter(rise.since()))) {
       return true;
     }
-    List<Instant> starts =
-        workload.live().stream()
-            .flatMap(pod -> pod.containers().stream())
-            .map(Container::started)
-            .toList();
     boolean beganAtOne =
-        starts.stream()
-            .anyMatch(
-                start ->
-                    !start.isAfter(rise.since())
-                        && start.plus(WARM_UP).minusSeconds(30).isAfter(rise.since()));
-    return beganAtOne && ApiFields.latest(starts.stream()).plus(WARM_UP).isAfter(rise.until());
+        workload
+            .liveContainers()
+            .map(Container::started)
+            .filter(start -> !start.isAfter(rise.since()))
+            .anyMatch(start -> start.plus(WARM_UP).minusSeconds(30).isAfter(rise.since()));
+    return beganAtOne && workload.lastStart().plus(WARM_UP).isAfter(rise.until());
   }
 
   /** A share or a percentile of a handful of requests is chance. */
@@ -164,8 +162,7 @@ public final class SnapshotMetrics {
     }
     double rate =
         Math.max(
-            requestsBefore(workload, rise).orElse(0),
-            requests.get().median(rise.since(), rise.until()).orElse(0));
+            requestsBefore(workload, rise).orElse(0), requests.get().medianDuring(rise).orElse(0));
     return rate * rise.duration().toSeconds() >= FEWEST_REQUESTS;
   }
 
@@ -202,19 +199,18 @@ public final class SnapshotMetrics {
 
   /** A rise of latency or errors, of itself or else of whoever calls it, or may. */
   Optional<Rise> harm(Workload workload) {
-    return Stream.concat(Stream.of(workload), graph.allCallers(workload).stream())
-        .flatMap(
-            one ->
-                Stream.of(Signal.LATENCY, Signal.ERRORS)
-                    .flatMap(signal -> rise(one, signal).stream()))
+    List<Workload> affected = graph.withAllCallers(workload);
+    for (Workload one : affected) {
+      Optional<Rise> rise = rise(one, Signal.LATENCY).or(() -> rise(one, Signal.ERRORS));
+      if (rise.isPresent()) {
+        return rise;
+      }
+    }
+    return affected.stream()
+        .flatMap(one -> slowRoute(one).stream())
+        .filter(SlowRoute::hasChanged)
+        .map(SlowRoute::rise)
         .findFirst()
-        .or(
-            () ->
-                Stream.concat(Stream.of(workload), graph.allCallers(workload).stream())
-                    .flatMap(one -> slowRoute(one).stream())
-                    .filter(SlowRoute::hasChanged)
-                    .map(SlowRoute::rise)
-                    .findFirst())
         .or(() -> harmOfUnknownCallers(workload));
   }
 
@@ -240,7 +236,7 @@ public final class SnapshotMetrics {
     return of(workload, Signal.LATENCY)
         .filter(
             series ->
-                series.median(meanwhile.since(), meanwhile.until()).orElse(Double.NaN)
+                series.medianDuring(meanwhile).orElse(Double.NaN)
                     < 2 * series.median(Instant.EPOCH, meanwhile.since()).orElse(Double.NaN))
         .isPresent();
   }
@@ -291,12 +287,10 @@ public final class SnapshotMetrics {
 
   /** The release that came just before this time, and has changed what runs. */
   Optional<WorkloadRelease> releaseBefore(Workload workload, Instant since, Duration within) {
-    return WorkloadRelease.of(situation.cluster(), workload)
-        .filter(
-            release ->
-                release.touches(TemplateFields.SPEC)
-                    && !release.at().isAfter(since)
-                    && release.at().plus(within).isAfter(since));
+    return RecentChange.before(situation, workload, since, within)
+        .filter(RecentChange.Released.class::isInstance)
+        .map(change -> ((RecentChange.Released) change).release())
+        .findFirst();
   }
 
   Optional<WorkloadRelease> releaseBefore(Workload workload, Rise rise) {
@@ -305,8 +299,8 @@ public final class SnapshotMetrics {
 
   /** The limit that its pods have, as it is written; empty for none. */
   static String limit(Workload workload, String container, String resource) {
-    return workload.live().stream()
-        .flatMap(pod -> pod.containers().stream())
+    return workload
+        .liveContainers()
         .filter(one -> one.name().equals(container))
         .map(one -> one.spec().at("/resources/limits").path(resource).asText())
         .findFirst()

@@ -43,15 +43,8 @@ final class VolumeFills {
 
   static List<ApiObject> claims(SnapshotMetrics measured, Workload workload) {
     return workload.live().stream()
-        .flatMap(pod -> pod.resource().at("/spec/volumes").findValuesAsText("claimName").stream())
+        .flatMap(pod -> measured.situation().cluster().claims(pod.resource()))
         .distinct()
-        .flatMap(
-            name ->
-                measured
-                    .situation()
-                    .cluster()
-                    .find("PersistentVolumeClaim", workload.namespace(), name)
-                    .stream())
         .toList();
   }
 
@@ -59,12 +52,9 @@ final class VolumeFills {
       SnapshotMetrics measured, ApiObject claim, Series free, double size) {
     double share = free.last() / size;
     if (share <= FULL && Collections.max(free.values()) / size > 2 * FULL) {
+      Text summary = Text.of("diagnosis.volume-full", claim, free.shownLast(), free.shown(size));
       return Optional.of(
-          new Suspect(
-                  CauseKind.VOLUME_FILLING,
-                  claim,
-                  Text.of(
-                      "diagnosis.volume-full", claim, free.shown(free.last()), free.shown(size)))
+          new Suspect(CauseKind.VOLUME_FILLING, claim, summary)
               .reason("full")
               .fix(ProposedFix.growVolume(claim)));
     }

@@ -37,28 +37,20 @@ record BlockedTraffic(
     if (backend.isPresent() && !call.ports().isEmpty()) {
       NetworkPolicies.Peer to = NetworkPolicies.Peer.of(backend.get());
       Predicate<JsonNode> port =
-          entry ->
-              call.ports().stream().anyMatch(one -> PolicyBlocks.means(entry, one, backend.get()));
-      all.add(
-          new BlockedTraffic(
-              call, "Ingress", backend, policies.blocking("Ingress", to, caller, port)));
-      caller.ifPresent(
-          own ->
-              all.add(
-                  new BlockedTraffic(
-                      call,
-                      "Egress",
-                      backend,
-                      policies.blocking("Egress", own, Optional.of(to), port))));
+          call.ports().stream()
+              .map(one -> NetworkPolicies.target(one, backend.get()))
+              .reduce(Predicate::or)
+              .orElseThrow();
+      List<ApiObject> inward = policies.blocking("Ingress", to, caller, port);
+      all.add(new BlockedTraffic(call, "Ingress", backend, inward));
+      if (caller.isPresent()) {
+        List<ApiObject> outward = policies.blocking("Egress", caller.get(), Optional.of(to), port);
+        all.add(new BlockedTraffic(call, "Egress", backend, outward));
+      }
     }
     boolean lookupFails = call.failsWith(ErrorKind.NAME) || mayWaitForItsLookup(call);
     if (caller.isPresent() && (call.service().isPresent() || lookupFails)) {
-      List<ApiObject> blocking =
-          policies.blocking(
-              "Egress",
-              caller.get(),
-              Optional.of(PolicyBlocks.DNS),
-              entry -> NetworkPolicies.means(entry, 53, List.of("dns"), "UDP"));
+      List<ApiObject> blocking = policies.blockingLookups(caller.get());
       all.add(
           lookupFails ? 0 : all.size(),
           new BlockedTraffic(call, "Egress", Optional.empty(), blocking));

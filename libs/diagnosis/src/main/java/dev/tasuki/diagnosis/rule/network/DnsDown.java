@@ -7,7 +7,6 @@ import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.ApiSelectors;
 import dev.tasuki.diagnosis.snapshot.Workload;
@@ -44,11 +43,9 @@ public final class DnsDown implements DnsRule {
             .find("ConfigMap", ClusterNames.NAMESPACE, ClusterNames.COREDNS)
             .map(map -> Phrases.edited(situation, map, "data"))
             .orElse(Text.EMPTY);
+    Text summary = Text.of("diagnosis.dns-down", coredns, coredns.desired());
     Suspect suspect =
-        new Suspect(
-                CauseKind.DNS_DOWN,
-                coredns.resource(),
-                Text.of("diagnosis.dns-down", coredns, coredns.desired()))
+        new Suspect(CauseKind.DNS_DOWN, coredns.resource(), summary)
             .because(Phrases.edited(situation, coredns.resource(), "spec"))
             .because(corefile)
             .advise(Text.of("diagnosis.dns-advice"));
@@ -67,13 +64,7 @@ public final class DnsDown implements DnsRule {
       return Optional.empty();
     }
     return Optional.of(
-        new Suspect(
-                CauseKind.DNS_DOWN,
-                service,
-                Text.of(
-                    "diagnosis.selects-none",
-                    service,
-                    ApiFields.pairs(service.at("/spec/selector"))))
+        new Suspect(CauseKind.DNS_DOWN, service, SelectsNoPod.summary(service))
             .because(edited)
             .fix(ProposedFix.restore(service, "/spec/selector", SelectsNoPod.selector(coredns))));
   }

@@ -6,6 +6,7 @@ import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.ClusterRule;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.stream.Stream;
 
@@ -16,28 +17,16 @@ public final class EntryMissing implements ClusterRule {
     String of = situation.cluster().snapshot().asked().of();
     return situation.subject().workloads().stream()
         .filter(
-            one ->
-                !situation.subject().exists()
-                    && of.equals("Service/" + one.resource().name())
-                    && !Services.ports(one).isEmpty())
-        .filter(
-            one ->
-                situation
-                    .cluster()
-                    .all("Service", one.namespace())
-                    .noneMatch(service -> situation.services().backends(service).contains(one)))
-        .map(
-            one ->
-                new Suspect(
-                        CauseKind.SERVICE_MISSING,
-                        one.namespace(),
-                        of,
-                        Text.of("diagnosis.orphan", one))
-                    .in(one)
-                    .advise(
-                        Text.of(
-                            "diagnosis.expose",
-                            ApiFields.pairs(SelectsNoPod.selector(one)),
-                            Services.ports(one))));
+            one -> !situation.subject().exists() && of.equals("Service/" + one.resource().name()))
+        .filter(one -> !Services.ports(one).isEmpty() && situation.services().of(one).isEmpty())
+        .map(one -> suspect(of, one));
+  }
+
+  private static Suspect suspect(String service, Workload orphan) {
+    Text summary = Text.of("diagnosis.orphan", orphan);
+    String selector = ApiFields.pairs(SelectsNoPod.selector(orphan));
+    return new Suspect(CauseKind.SERVICE_MISSING, orphan.namespace(), service, summary)
+        .in(orphan)
+        .advise(Text.of("diagnosis.expose", selector, Services.ports(orphan)));
   }
 }

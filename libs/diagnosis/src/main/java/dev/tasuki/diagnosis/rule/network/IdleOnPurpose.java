@@ -46,15 +46,12 @@ public final class IdleOnPurpose {
     if (object.at("/metadata/annotations").has("downscaler/original-replicas")) {
       return Optional.of("kube-downscaler");
     }
-    Optional<String> keda =
-        cluster
-            .all("HorizontalPodAutoscaler", object.namespace())
-            .filter(scaler -> scaler.text("/spec/scaleTargetRef/name").equals(object.name()))
-            .map(ApiObject::owner)
-            .filter(owner -> owner.startsWith("ScaledObject/"))
-            .findFirst();
-    return keda.or(
-        () -> Writes.scaling(cluster, object).map(Change::by).filter(IdleOnPurpose::isScaler));
+    return cluster
+        .autoscalersByName(workload)
+        .map(ApiObject::owner)
+        .filter(owner -> owner.startsWith("ScaledObject/"))
+        .findFirst()
+        .or(() -> Writes.scaling(cluster, object).map(Change::by).filter(IdleOnPurpose::isScaler));
   }
 
   /** Whether a writer of fields is one of those controllers. */

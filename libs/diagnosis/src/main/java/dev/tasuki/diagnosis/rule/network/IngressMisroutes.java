@@ -11,6 +11,7 @@ import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,21 +50,14 @@ public final class IngressMisroutes implements ClusterRule {
     JsonNode port = ingress.at(pointer + "/port");
     String wanted = port.path("name").asText(port.path("number").asText());
     Optional<ApiObject> service = situation.cluster().find("Service", ingress.namespace(), name);
+    List<JsonNode> ports = service.map(one -> one.list("/spec/ports")).orElse(List.of());
     boolean noPort =
-        service
-            .map(one -> one.list("/spec/ports"))
-            .filter(
-                ports ->
-                    !ports.isEmpty()
-                        && ports.stream()
-                            .noneMatch(
-                                one ->
-                                    one.path("port").asText().equals(wanted)
-                                        || one.path("name").asText().equals(wanted)))
-            .isPresent();
-    Optional<JsonNode> earlier =
-        Writes.earlier(ingress, pointer)
-            .filter(_ -> !Phrases.edited(situation, ingress, "spec").isEmpty());
+        !ports.isEmpty()
+            && ports.stream()
+                .flatMap(one -> Stream.of(one.path("port").asText(), one.path("name").asText()))
+                .noneMatch(wanted::equals);
+    Text edited = Phrases.edited(situation, ingress, "spec");
+    Optional<JsonNode> earlier = Writes.earlier(ingress, pointer).filter(_ -> !edited.isEmpty());
     // The AWS Load Balancer Controller takes such a backend from an annotation.
     if (wanted.equals("use-annotation")
         || !(noPort
@@ -72,34 +66,22 @@ public final class IngressMisroutes implements ClusterRule {
       return Optional.empty();
     }
     String path = ingress.at(pointer.replace("/backend/service", "/path")).asText("/");
+    String before = earlier.map(one -> one.path("name").asText()).orElse("");
+    Text summary =
+        service.isPresent() && !noPort
+            ? Text.of("diagnosis.ingress-moved", ingress, path, name, before)
+            : Text.of("diagnosis.ingress-broken", ingress, path, wanted, name);
     Suspect suspect =
-        new Suspect(
-                CauseKind.INGRESS,
-                ingress,
-                service.isPresent() && !noPort
-                    ? Text.of(
-                        "diagnosis.ingress-moved",
-                        ingress,
-                        path,
-                        name,
-                        earlier.orElseThrow().path("name").asText())
-                    : Text.of("diagnosis.ingress-broken", ingress, path, wanted, name))
-            .because(Phrases.edited(situation, ingress, "spec"))
+        new Suspect(CauseKind.INGRESS, ingress, summary)
+            .because(edited)
             .advise(Text.of("diagnosis.ingress-advice"));
     if (earlier.isPresent()) {
-      return Optional.of(suspect.fix(ProposedFix.restore(ingress, pointer, earlier.get())));
+      suspect.fix(ProposedFix.restore(ingress, pointer, earlier.get()));
+    } else if (service.isPresent()) {
+      long number = service.get().number("/spec/ports/0/port");
+      JsonNode first = Json.mapper().createObjectNode().put("number", number);
+      suspect.fix(ProposedFix.restore(ingress, pointer + "/port", first));
     }
-    return Optional.of(
-        service
-            .map(
-                one ->
-                    suspect.fix(
-                        ProposedFix.restore(
-                            ingress,
-                            pointer + "/port",
-                            Json.mapper()
-                                .createObjectNode()
-                                .put("number", one.number("/spec/ports/0/port")))))
-            .orElse(suspect));
+    return Optional.of(suspect);
   }
 }

@@ -5,11 +5,9 @@ import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.ClusterRule;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.ApiEvent;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** An Ingress has no address, and its controller says why. */
@@ -22,28 +20,24 @@ public final class IngressNotServed implements ClusterRule {
     return situation
         .cluster()
         .all("Ingress", situation.namespace())
-        .filter(
-            ingress ->
-                situation.subject().wide()
-                    && ingress.list("/status/loadBalancer/ingress").isEmpty())
-        .flatMap(ingress -> check(situation, ingress).stream());
+        .filter(_ -> situation.subject().wide())
+        .filter(ingress -> ingress.list("/status/loadBalancer/ingress").isEmpty())
+        .flatMap(ingress -> check(situation, ingress));
   }
 
-  private static Optional<Suspect> check(Situation situation, ApiObject ingress) {
-    Optional<ApiEvent> latest =
-        situation
-            .cluster()
-            .events(ingress)
-            .findFirst()
-            .filter(event -> event.isWarning() && situation.within(RETRIED, event.at()));
-    return latest.map(
-        event ->
-            new Suspect(
-                    CauseKind.INGRESS,
-                    ingress,
-                    Text.of(
-                        "diagnosis.ingress-no-address", ingress, Phrases.quoted(event.message())))
-                .reason("no-address")
-                .advise(Text.of("diagnosis.controller-advice")));
+  private static Stream<Suspect> check(Situation situation, ApiObject ingress) {
+    return situation
+        .cluster()
+        .events(ingress)
+        .limit(1)
+        .filter(event -> event.isWarning() && situation.within(RETRIED, event.at()))
+        .map(
+            event ->
+                Text.of("diagnosis.ingress-no-address", ingress, Phrases.quoted(event.message())))
+        .map(
+            summary ->
+                new Suspect(CauseKind.INGRESS, ingress, summary)
+                    .reason("no-address")
+                    .advise(Text.of("diagnosis.controller-advice")));
   }
 }

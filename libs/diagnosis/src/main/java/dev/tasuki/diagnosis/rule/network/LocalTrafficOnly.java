@@ -9,6 +9,7 @@ import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
+import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
 import java.util.Set;
@@ -25,24 +26,19 @@ public final class LocalTrafficOnly implements ServiceRule {
             .flatMap(one -> one.ready().stream())
             .map(Pod::node)
             .collect(Collectors.toSet());
-    return call.caller()
-        .filter(_ -> service.text(FIELD).equals("Local") && !served.isEmpty())
-        .flatMap(
-            caller ->
-                caller.live().stream()
-                    .map(Pod::node)
-                    .filter(node -> !node.isEmpty() && !served.contains(node))
-                    .findFirst()
-                    .map(
-                        node ->
-                            new Suspect(
-                                    CauseKind.SERVICE_TRAFFIC_POLICY,
-                                    service,
-                                    Text.of("diagnosis.local-traffic", service, node, caller))
-                                .because(
-                                    Phrases.edited(situation, service, "internalTrafficPolicy"))
-                                .fix(
-                                    ProposedFix.restore(
-                                        service, FIELD, TextNode.valueOf("Cluster")))));
+    if (call.caller().isEmpty() || !service.text(FIELD).equals("Local") || served.isEmpty()) {
+      return Optional.empty();
+    }
+    Workload caller = call.caller().get();
+    return caller.live().stream()
+        .map(Pod::node)
+        .filter(node -> !node.isEmpty() && !served.contains(node))
+        .findFirst()
+        .map(node -> Text.of("diagnosis.local-traffic", service, node, caller))
+        .map(
+            summary ->
+                new Suspect(CauseKind.SERVICE_TRAFFIC_POLICY, service, summary)
+                    .because(Phrases.edited(situation, service, "internalTrafficPolicy"))
+                    .fix(ProposedFix.restore(service, FIELD, TextNode.valueOf("Cluster"))));
   }
 }

@@ -2,6 +2,8 @@ package dev.tasuki.diagnosis.rule.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.kubernetes.object.LabelSelectors;
+import dev.tasuki.diagnosis.path.ClusterNames;
+import dev.tasuki.diagnosis.path.Services;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
@@ -17,6 +19,8 @@ import java.util.function.Predicate;
  * Works out which NetworkPolicies stop a connection. A rule with an ipBlock is taken to allow it.
  */
 record NetworkPolicies(Cluster cluster) {
+  private static final Peer DNS = new Peer(ClusterNames.NAMESPACE, ClusterNames.POD_LABELS);
+
   /** Pods with these labels in this namespace. */
   record Peer(String namespace, Map<String, String> labels) {
     static Peer of(Workload workload) {
@@ -42,21 +46,36 @@ record NetworkPolicies(Cluster cluster) {
                         && LabelSelectors.fits(policy.at("/spec/podSelector"), own.labels()))
             .sorted(Comparator.comparing(ApiObject::written).reversed())
             .toList();
+    String peers = direction.equals("Ingress") ? "from" : "to";
+    Predicate<JsonNode> isOther =
+        peer -> other.isEmpty() || fits(peer, own.namespace(), other.get());
     boolean allowed =
         isolating.stream()
             .flatMap(policy -> policy.list("/spec/" + direction.toLowerCase(Locale.ROOT)).stream())
-            .anyMatch(
-                rule ->
-                    any(rule.path("ports"), port)
-                        && any(
-                            rule.path(direction.equals("Ingress") ? "from" : "to"),
-                            peer ->
-                                other.map(one -> fits(peer, own.namespace(), one)).orElse(true)));
+            .anyMatch(rule -> any(rule.path("ports"), port) && any(rule.path(peers), isOther));
     return allowed || !cluster.hasAll("NetworkPolicy", own.namespace()) ? List.of() : isolating;
   }
 
+  /** The policies that keep the pods from the cluster's DNS. */
+  List<ApiObject> blockingLookups(Peer own) {
+    return blocking(
+        "Egress", own, Optional.of(DNS), entry -> means(entry, 53, List.of("dns"), "UDP"));
+  }
+
+  /** Says whether an entry of a rule's ports means the one to which a Service's port sends. */
+  static Predicate<JsonNode> target(JsonNode servicePort, Workload backend) {
+    int number = Services.target(servicePort, backend);
+    List<String> names =
+        backend.containers().stream()
+            .flatMap(one -> ApiFields.list(one.path("ports")).stream())
+            .filter(one -> one.path("containerPort").asInt() == number)
+            .map(one -> one.path("name").asText())
+            .toList();
+    return entry -> means(entry, number, names, servicePort.path("protocol").asText("TCP"));
+  }
+
   /** Whether an entry of a rule's ports means this port, by its number or one of its names. */
-  static boolean means(JsonNode entry, int number, List<String> names, String protocol) {
+  private static boolean means(JsonNode entry, int number, List<String> names, String protocol) {
     JsonNode port = entry.path("port");
     return entry.path("protocol").asText("TCP").equals(protocol)
         && (port.isMissingNode()

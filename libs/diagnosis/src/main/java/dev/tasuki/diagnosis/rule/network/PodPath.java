@@ -22,10 +22,8 @@ public record PodPath(Cluster cluster, Pod caller, ApiObject service, int port) 
   public Optional<Obstacle> obstacle() {
     Optional<JsonNode> offered =
         service.list("/spec/ports").stream()
-            .filter(
-                one ->
-                    one.path("port").asInt() == port
-                        && one.path("protocol").asText("TCP").equals("TCP"))
+            .filter(one -> one.path("port").asInt() == port)
+            .filter(one -> one.path("protocol").asText("TCP").equals("TCP"))
             .findFirst();
     if (offered.isEmpty()) {
       return Optional.of(
@@ -43,19 +41,14 @@ public record PodPath(Cluster cluster, Pod caller, ApiObject service, int port) 
     NetworkPolicies policies = new NetworkPolicies(cluster);
     var from = new NetworkPolicies.Peer(caller.resource().namespace(), caller.resource().labels());
     List<Obstacle> found = new ArrayList<>();
-    for (ApiObject policy :
-        policies.blocking(
-            "Egress",
-            from,
-            Optional.of(PolicyBlocks.DNS),
-            entry -> NetworkPolicies.means(entry, 53, List.of("dns"), "UDP"))) {
+    for (ApiObject policy : policies.blockingLookups(from)) {
       found.add(new Obstacle(policy, Text.of("diagnosis.policy-dns", policy, caller.workload())));
     }
     for (Workload backend : backends) {
       var to = NetworkPolicies.Peer.of(backend);
       String callee = backend.pods().getFirst().workload();
       int number = Services.target(offered.get(), backend);
-      Predicate<JsonNode> fits = entry -> PolicyBlocks.means(entry, offered.get(), backend);
+      Predicate<JsonNode> fits = NetworkPolicies.target(offered.get(), backend);
       for (ApiObject policy : policies.blocking("Egress", from, Optional.of(to), fits)) {
         found.add(
             new Obstacle(

@@ -116,12 +116,8 @@ record PolicyAllowance(Situation situation, BlockedTraffic blocked) {
   private Optional<ObjectNode> rule(BlockedTraffic traffic) {
     Call call = traffic.call();
     if (traffic.backend().isEmpty()) {
-      return Optional.of(
-          rule(
-              traffic,
-              ClusterNames.NAMESPACE,
-              matching(ClusterNames.POD_LABELS),
-              List.of("UDP", "TCP")));
+      JsonNode dns = matching(ClusterNames.POD_LABELS);
+      return Optional.of(rule(traffic, ClusterNames.NAMESPACE, dns, List.of("UDP", "TCP")));
     }
     if (call.caller().isEmpty() || call.ports().size() != 1 || traffic.port() <= 0) {
       return Optional.empty();

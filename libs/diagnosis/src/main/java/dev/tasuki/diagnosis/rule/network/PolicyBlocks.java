@@ -1,51 +1,31 @@
 package dev.tasuki.diagnosis.rule.network;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.tasuki.catalogue.kubernetes.QuarantinePods;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.path.Call;
-import dev.tasuki.diagnosis.path.ClusterNames;
-import dev.tasuki.diagnosis.path.Services;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.CallRule;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.rule.WorkedWithout;
-import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
-import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A NetworkPolicy does not allow a call, or the lookup of its name. */
 public final class PolicyBlocks implements CallRule {
-  static final NetworkPolicies.Peer DNS =
-      new NetworkPolicies.Peer(ClusterNames.NAMESPACE, ClusterNames.POD_LABELS);
-
   @Override
   public Optional<Suspect> check(Situation situation, Call call) {
     return BlockedTraffic.of(situation, call).stream()
         .filter(blocked -> call.fails() || situation.recent(blocked.policy().written()))
         .findFirst()
         .map(blocked -> suspect(situation, blocked));
-  }
-
-  static boolean means(JsonNode entry, JsonNode servicePort, Workload backend) {
-    int number = Services.target(servicePort, backend);
-    List<String> names =
-        backend.containers().stream()
-            .flatMap(one -> ApiFields.list(one.path("ports")).stream())
-            .filter(one -> one.path("containerPort").asInt() == number)
-            .map(one -> one.path("name").asText())
-            .toList();
-    return NetworkPolicies.means(entry, number, names, servicePort.path("protocol").asText("TCP"));
   }
 
   private static Suspect suspect(Situation situation, BlockedTraffic blocked) {

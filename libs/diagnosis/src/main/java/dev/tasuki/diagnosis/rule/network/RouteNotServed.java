@@ -46,14 +46,10 @@ public final class RouteNotServed implements ClusterRule {
       Situation situation, ApiObject route, Entrances.Parent parent) {
     Cluster cluster = situation.cluster();
     if (cluster.lacks(Entrances.GATEWAY, parent.namespace(), parent.name())) {
+      String gateway = parent.namespace() + "/Gateway/" + parent.name();
       return Optional.of(
           new Suspect(
-                  CauseKind.INGRESS,
-                  route,
-                  Text.of(
-                      "diagnosis.reference-missing",
-                      route,
-                      parent.namespace() + "/Gateway/" + parent.name()))
+                  CauseKind.INGRESS, route, Text.of("diagnosis.reference-missing", route, gateway))
               .reason("gateway")
               .because(Phrases.edited(situation, route, "spec"))
               .advise(Text.of("diagnosis.gateway-advice")));
@@ -70,11 +66,9 @@ public final class RouteNotServed implements ClusterRule {
     String kind = Entrances.GATEWAY_CLASSES.kind();
     String name = gateway.text("/spec/gatewayClassName");
     if (cluster.lacks(kind, "", name)) {
+      Text summary = Text.of("diagnosis.entry-class-missing", gateway, "GatewayClass/" + name);
       return Optional.of(
-          new Suspect(
-                  CauseKind.INGRESS,
-                  gateway,
-                  Text.of("diagnosis.entry-class-missing", gateway, "GatewayClass/" + name))
+          new Suspect(CauseKind.INGRESS, gateway, summary)
               .reason("class")
               .because(IngressClassMissing.choices(cluster, Entrances.GATEWAY_CLASSES))
               .advise(Text.of("diagnosis.entry-class-advice", "spec.gatewayClassName")));
@@ -84,11 +78,9 @@ public final class RouteNotServed implements ClusterRule {
     }
     Optional<ApiObject> type = cluster.find(kind, "", name);
     if (type.flatMap(one -> one.condition("Accepted", "Unknown")).isPresent()) {
+      Text summary = Text.of("diagnosis.entry-class-ignored", name, gateway);
       return Optional.of(
-          new Suspect(
-                  CauseKind.INGRESS,
-                  type.orElseThrow(),
-                  Text.of("diagnosis.entry-class-ignored", name, gateway))
+          new Suspect(CauseKind.INGRESS, type.orElseThrow(), summary)
               .reason("class")
               .advise(Text.of("diagnosis.entry-class-ignored-advice")));
     }
@@ -99,13 +91,10 @@ public final class RouteNotServed implements ClusterRule {
   private static Optional<Suspect> complaintOf(Situation situation, ApiObject object) {
     return new CustomResource(object)
         .complaint()
+        .map(said -> Text.of("diagnosis.controller-reports", object, Phrases.quoted(said.words())))
         .map(
-            said ->
-                new Suspect(
-                        CauseKind.INGRESS,
-                        object,
-                        Text.of(
-                            "diagnosis.controller-reports", object, Phrases.quoted(said.words())))
+            summary ->
+                new Suspect(CauseKind.INGRESS, object, summary)
                     .reason("gateway")
                     .because(Phrases.edited(situation, object, "spec"))
                     .advise(Text.of("diagnosis.controller-advice")));

@@ -21,8 +21,7 @@ public final class ScaledToZero implements ServiceRule {
   @Override
   public Optional<Suspect> check(Situation situation, Call call, ApiObject service) {
     List<Workload> backends = situation.backends(call);
-    if (backends.isEmpty()
-        || !backends.stream().allMatch(one -> one.resource().at("/spec/replicas").asLong(1) == 0)) {
+    if (backends.isEmpty() || !backends.stream().allMatch(Workload::isScaledToZero)) {
       return Optional.empty();
     }
     Workload workload = backends.getFirst();
@@ -33,11 +32,9 @@ public final class ScaledToZero implements ServiceRule {
             || idle(situation, workload, service))) {
       return Optional.empty();
     }
+    Text summary = Text.of("diagnosis.zero", workload, service);
     Suspect suspect =
-        new Suspect(
-                CauseKind.SCALED_TO_ZERO,
-                workload.resource(),
-                Text.of("diagnosis.zero", workload, service))
+        new Suspect(CauseKind.SCALED_TO_ZERO, workload.resource(), summary)
             .in(workload)
             .because(Phrases.scaled(situation, workload));
     if (controller.isPresent()) {
@@ -56,7 +53,7 @@ public final class ScaledToZero implements ServiceRule {
 
   /** It was not asked about, and has no part in any request. */
   private static boolean idle(Situation situation, Workload workload, ApiObject service) {
-    if (!situation.cluster().snapshot().asked().of().isEmpty() && situation.depth(workload) == 0) {
+    if (!situation.isOfWholeNamespace() && situation.depth(workload) == 0) {
       return false;
     }
 

@@ -28,42 +28,37 @@ public final class SelectsNoPod implements ServiceRule {
     }
     Text edited = Phrases.edited(situation, service, "spec.selector");
     Suspect suspect =
-        new Suspect(
-                CauseKind.SERVICE_SELECTOR,
-                service,
-                Text.of(
-                    "diagnosis.selects-none",
-                    service,
-                    ApiFields.pairs(service.at("/spec/selector"))))
-            .because(edited)
-            .advise(Text.of("diagnosis.selects-none-advice"));
-    meant(situation, service)
-        .ifPresent(
-            meant -> {
-              suspect
-                  .because(Text.of("diagnosis.meant", meant, ApiFields.pairs(selector(meant))))
-                  .fix(ProposedFix.restore(service, "/spec/selector", selector(meant)));
-              WorkloadRelease.of(situation.cluster(), meant)
-                  .filter(
-                      release ->
-                          edited.isEmpty()
-                              && ApiSelectors.has(
-                                  service.at("/spec/selector"),
-                                  ApiFields.map(release.previous().template().path("labels"))))
-                  .ifPresent(release -> suspect.blame(situation, meant, release, LABELS));
-            });
+        new Suspect(CauseKind.SERVICE_SELECTOR, service, summary(service)).because(edited);
+    Optional<Workload> found = meant(situation, service);
+    if (found.isEmpty()) {
+      return Optional.of(suspect.advise(Text.of("diagnosis.selects-none-advice")));
+    }
+    Workload meant = found.get();
+    suspect
+        .because(Text.of("diagnosis.meant", meant, ApiFields.pairs(selector(meant))))
+        .fix(ProposedFix.restore(service, "/spec/selector", selector(meant)));
+    WorkloadRelease.of(situation.cluster(), meant)
+        .filter(release -> edited.isEmpty() && selectedBefore(service, release))
+        .ifPresent(release -> suspect.blame(situation, meant, release, LABELS));
     return Optional.of(suspect);
+  }
+
+  static Text summary(ApiObject service) {
+    return Text.of(
+        "diagnosis.selects-none", service, ApiFields.pairs(service.at("/spec/selector")));
+  }
+
+  private static boolean selectedBefore(ApiObject service, WorkloadRelease release) {
+    return ApiSelectors.has(
+        service.at("/spec/selector"), ApiFields.map(release.previous().template().path("labels")));
   }
 
   /** The one workload that has the Service's name, or else its ports. */
   static Optional<Workload> meant(Situation situation, ApiObject service) {
     List<Workload> all =
         situation.workloads().stream()
-            .filter(
-                one ->
-                    one.namespace().equals(service.namespace())
-                        && !one.isJob()
-                        && !selector(one).isEmpty())
+            .filter(one -> one.namespace().equals(service.namespace()))
+            .filter(one -> !one.isJob() && !selector(one).isEmpty())
             .toList();
     Optional<Workload> namesake =
         all.stream().filter(one -> one.resource().name().equals(service.name())).findFirst();
@@ -83,11 +78,8 @@ public final class SelectsNoPod implements ServiceRule {
    */
   private static boolean hasAnotherService(
       Situation situation, ApiObject service, Workload workload) {
-    return !situation.services().backends(service).contains(workload)
-        && situation
-            .cluster()
-            .all("Service", service.namespace())
-            .anyMatch(other -> situation.services().backends(other).contains(workload));
+    List<ApiObject> own = situation.services().of(workload);
+    return !own.isEmpty() && !own.contains(service);
   }
 
   static boolean listens(ApiObject service, Workload workload) {

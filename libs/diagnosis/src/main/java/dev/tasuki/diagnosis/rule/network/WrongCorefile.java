@@ -35,10 +35,8 @@ public final class WrongCorefile implements DnsRule {
     return situation
         .cluster()
         .find("ConfigMap", ClusterNames.NAMESPACE, ClusterNames.COREDNS)
-        .filter(
-            map ->
-                !map.text(FIELD).isEmpty()
-                    && !ClusterNames.resolvesOnItsNode(situation.cluster(), caller))
+        .filter(map -> !map.text(FIELD).isEmpty())
+        .filter(_ -> !ClusterNames.resolvesOnItsNode(situation.cluster(), caller))
         .flatMap(map -> check(situation, call, map));
   }
 
@@ -51,45 +49,33 @@ public final class WrongCorefile implements DnsRule {
             .results()
             .map(MatchResult::group)
             .filter(block -> covers(block.replace("\\", "").replace("[.]", "."), call))
-            .filter(
-                block ->
-                    breaksLookup(block, call)
-                        || misdirects(block, call)
-                        || isNew(block, map, edited))
+            .filter(block -> answersWrongly(block, call) || isNew(block, map, edited))
             .findFirst();
     boolean noPlugin =
         call.service().isPresent()
             && !corefile.matches("(?s).*\\bkubernetes\\s+(\\S+\\s+)?cluster\\.local.*");
-    if (override.isEmpty()
-        && (edited.isEmpty()
-            || !(noPlugin
-                || (call.failsWith(ErrorKind.NAME)
-                    && (call.service().isPresent() || !call.address().maybeInCluster()))))) {
+    boolean unresolved =
+        call.failsWith(ErrorKind.NAME)
+            && (call.service().isPresent() || !call.address().maybeInCluster());
+    if (override.isEmpty() && (edited.isEmpty() || !(noPlugin || unresolved))) {
       return Optional.empty();
     }
+    Text flaw =
+        override
+            .map(block -> Phrases.quoted(block.replaceAll("\\s+", " ")))
+            .map(block -> Text.of("diagnosis.corefile-has", block))
+            .orElse(noPlugin ? Text.of("diagnosis.corefile-lacks") : Text.EMPTY);
+    Text summary = Text.of("diagnosis.corefile", call.address().host(), map);
     Suspect suspect =
-        new Suspect(
-                CauseKind.DNS_CONFIG,
-                map,
-                Text.of("diagnosis.corefile", call.address().host(), map))
-            .because(
-                override
-                    .map(
-                        block ->
-                            Text.of(
-                                "diagnosis.corefile-has",
-                                Phrases.quoted(block.replaceAll("\\s+", " "))))
-                    .orElse(noPlugin ? Text.of("diagnosis.corefile-lacks") : Text.EMPTY))
+        new Suspect(CauseKind.DNS_CONFIG, map, summary)
+            .because(flaw)
             .because(edited)
             .advise(Text.of("diagnosis.corefile-advice"));
     // Other names may rely on the other entries of a hosts block.
     boolean removable =
-        override
-            .filter(
-                block ->
-                    (breaksLookup(block, call) || misdirects(block, call))
-                        && ADDRESS.matcher(block).results().count() <= 1)
-            .isPresent();
+        override.isPresent()
+            && answersWrongly(override.get(), call)
+            && ADDRESS.matcher(override.get()).results().count() <= 1;
     if (removable || Writes.earlier(map, FIELD).isPresent()) {
       ProposedFix fix =
           ProposedFix.restore(
@@ -101,6 +87,10 @@ public final class WrongCorefile implements DnsRule {
       suspect.fix(fix);
     }
     return Optional.of(suspect);
+  }
+
+  private static boolean answersWrongly(String block, Call call) {
+    return breaksLookup(block, call) || misdirects(block, call);
   }
 
   /** An entry of hosts gives an answer, so it cannot be why a name is not found. */

@@ -3,7 +3,6 @@ package dev.tasuki.diagnosis.rule.network;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.change.TemplateFields;
-import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.log.ErrorKind;
 import dev.tasuki.diagnosis.path.Address;
 import dev.tasuki.diagnosis.path.Call;
@@ -41,13 +40,10 @@ public final class WrongDnsPolicy implements DnsRule, WorkloadRule {
           : ofLookups(situation, caller);
     }
     // A time-out alone is put down to a lookup only if the settings have just changed.
-    return call.service()
-        .filter(_ -> release(situation, caller, TemplateFields.DNS).isPresent())
-        .flatMap(
-            service ->
-                new PodResolver(situation.cluster(), caller)
-                    .ofAnyService()
-                    .map(flaw -> ofService(situation, caller, flaw, service)));
+    return new PodResolver(situation.cluster(), caller)
+        .ofAnyService()
+        .filter(_ -> call.service().isPresent() && wasReleased(situation, caller))
+        .map(flaw -> ofService(situation, caller, flaw, call.service().orElseThrow()));
   }
 
   @Override
@@ -56,7 +52,7 @@ public final class WrongDnsPolicy implements DnsRule, WorkloadRule {
     List<Pod> failing = situation.failing(workload);
     boolean telling =
         failing.isEmpty()
-            ? ErrorLine.count(errors) >= ErrorLine.TELLING && situation.mayDoHarm(workload)
+            ? ErrorLine.count(errors) >= ErrorLine.TELLING
             : errors.stream().anyMatch(error -> failing.contains(error.pod()));
     if (!telling
         || situation.calls(workload).stream()
@@ -73,7 +69,7 @@ public final class WrongDnsPolicy implements DnsRule, WorkloadRule {
             Optional.empty(),
             errors);
     return check(situation, workload, unnamed)
-        .map(suspect -> suspect.because(Phrases.logs(unnamed)));
+        .map(suspect -> suspect.restsOn(errors).because(Phrases.logs(unnamed)));
   }
 
   private static List<ErrorLine> failedLookups(Situation situation, Workload workload) {
@@ -83,11 +79,12 @@ public final class WrongDnsPolicy implements DnsRule, WorkloadRule {
   }
 
   private static boolean isCertain(Situation situation, Workload caller) {
-    return new PodResolver(situation.cluster(), caller)
-            .ofAnyService()
-            .filter(PodResolver.Flaw::certain)
-            .isPresent()
-        || release(situation, caller, TemplateFields.DNS).isPresent();
+    Optional<PodResolver.Flaw> flaw = new PodResolver(situation.cluster(), caller).ofAnyService();
+    return flaw.filter(PodResolver.Flaw::certain).isPresent() || wasReleased(situation, caller);
+  }
+
+  private static boolean wasReleased(Situation situation, Workload caller) {
+    return situation.recentRelease(caller, TemplateFields.DNS).isPresent();
   }
 
   /** Unusual settings may have worked for years. */
@@ -116,19 +113,15 @@ public final class WrongDnsPolicy implements DnsRule, WorkloadRule {
             || failedLookups(situation, caller).stream()
                 .anyMatch(error -> UNANSWERED.matcher(error.text()).find());
     Optional<PodResolver.Flaw> flaw =
-        release(situation, caller, TemplateFields.DNS).isPresent()
+        wasReleased(situation, caller)
             ? resolver.ofAnyService()
             : resolver.ofAnyName().filter(_ -> everywhere);
-    return flaw.map(
-        one ->
-            suspect(
-                situation,
-                caller,
-                one,
-                Text.of(
-                    "diagnosis.resolver-fails",
-                    caller,
-                    one.certain() ? "dnsPolicy " + one.setting() : one.setting())));
+    if (flaw.isEmpty()) {
+      return Optional.empty();
+    }
+    String setting = (flaw.get().certain() ? "dnsPolicy " : "") + flaw.get().setting();
+    Text summary = Text.of("diagnosis.resolver-fails", caller, setting);
+    return Optional.of(suspect(situation, caller, flaw.get(), summary));
   }
 
   /** By the names that it uses. If an error names none, any that it calls may be meant. */
@@ -167,13 +160,11 @@ public final class WrongDnsPolicy implements DnsRule, WorkloadRule {
 
   private static Suspect ofService(
       Situation situation, Workload caller, PodResolver.Flaw flaw, ApiObject service) {
-    return suspect(
-        situation,
-        caller,
-        flaw,
+    Text summary =
         flaw.certain()
             ? Text.of("diagnosis.dns-policy", caller, flaw.setting(), service)
-            : Text.of("diagnosis.resolver-misses", caller, flaw.setting(), service));
+            : Text.of("diagnosis.resolver-misses", caller, flaw.setting(), service);
+    return suspect(situation, caller, flaw, summary);
   }
 
   private static Suspect suspect(
@@ -197,14 +188,9 @@ public final class WrongDnsPolicy implements DnsRule, WorkloadRule {
               TextNode.valueOf(resolver.clusterPolicy())));
     }
     TemplateFields fields = mounted ? TemplateFields.VOLUMES : TemplateFields.DNS;
-    return release(situation, caller, fields)
+    return situation
+        .recentRelease(caller, fields)
         .map(one -> suspect.blame(situation, caller, one, fields))
         .orElse(suspect);
-  }
-
-  private static Optional<WorkloadRelease> release(
-      Situation situation, Workload caller, TemplateFields fields) {
-    return WorkloadRelease.of(situation.cluster(), caller)
-        .filter(one -> (situation.recent(one.at()) || one.previousServes()) && one.touches(fields));
   }
 }

@@ -2,13 +2,13 @@ package dev.tasuki.diagnosis.rule.network;
 
 import com.fasterxml.jackson.databind.node.IntNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.errors.AtFault;
 import dev.tasuki.diagnosis.log.ErrorKind;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.path.PodSetting;
 import dev.tasuki.diagnosis.path.Services;
 import dev.tasuki.diagnosis.path.Situation;
-import dev.tasuki.diagnosis.rule.CallRule;
 import dev.tasuki.diagnosis.rule.ConfigEdit;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.ProposedFix;
@@ -21,9 +21,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** A workload calls a port that the Service does not have, or calls itself by mistake. */
-public final class WrongPort implements CallRule {
-  @Override
-  public Optional<Suspect> check(Situation situation, Call call) {
+public record WrongPort(Situation situation, Workload caller, Call call) {
+  public static Optional<Suspect> check(Situation situation, Call call) {
     // A caller that logs nothing may still be why the requests of others fail.
     boolean felt =
         call.fails()
@@ -33,52 +32,40 @@ public final class WrongPort implements CallRule {
     if (!felt || call.failsWith(ErrorKind.ANSWER) || call.caller().isEmpty()) {
       return Optional.empty();
     }
-    Workload caller = call.caller().get();
+    WrongPort rule = new WrongPort(situation, call.caller().get(), call);
     if (call.address().isLocal()) {
-      return callsItself(situation, caller, call);
+      return rule.callsItself();
     }
     // A Service of the type ExternalName is only a name in DNS, whatever ports it lists.
-    Optional<ApiObject> service =
-        call.service()
-            .filter(
-                one ->
-                    !one.list("/spec/ports").isEmpty()
-                        && !one.text("/spec/type").equals("ExternalName"));
-    return service
-        .flatMap(one -> check(situation, caller, call, one))
-        .map(suspect -> withItsRow(suspect.reason("port"), call));
+    return call.service()
+        .filter(one -> !one.list("/spec/ports").isEmpty())
+        .filter(one -> !one.text("/spec/type").equals("ExternalName"))
+        .flatMap(rule::ofService)
+        .map(suspect -> rule.withItsRow(suspect.reason("port")));
   }
 
-  private static Optional<Suspect> callsItself(Situation situation, Workload caller, Call call) {
+  private AddressOrigin origin() {
+    return new AddressOrigin(situation, caller, call);
+  }
+
+  private Optional<Suspect> callsItself() {
     boolean hasSidecar =
         caller.live().stream()
-            .anyMatch(
-                pod ->
-                    pod.containers().stream().filter(one -> !one.init() || one.sidecar()).count()
-                        > 1);
+            .map(pod -> pod.containers().stream().filter(one -> !one.init() || one.sidecar()))
+            .anyMatch(running -> running.count() > 1);
     boolean mayListen = hasSidecar || Services.ports(caller).contains(call.address().port());
-    if (!call.failsWith(ErrorKind.REFUSED)
-        || !situation.mayDoHarm(caller)
-        || (mayListen && Addresses.release(situation, caller, call).isEmpty())) {
+    if (!call.failsWith(ErrorKind.REFUSED) || (mayListen && !origin().wasReleased())) {
       return Optional.empty();
     }
-    return Optional.of(
-        Addresses.suspect(
-                situation,
-                caller,
-                call,
-                Text.of("diagnosis.calls-itself", caller, call.address()),
-                call.setting(),
-                value -> value)
-            .reason("host"));
+    Text summary = Text.of("diagnosis.calls-itself", caller, call.address());
+    return Optional.of(origin().suspect(summary, call.setting(), value -> value).reason("host"));
   }
 
-  private static Optional<Suspect> check(
-      Situation situation, Workload caller, Call call, ApiObject service) {
+  private Optional<Suspect> ofService(ApiObject service) {
     List<String> ports = service.at("/spec/ports").findValuesAsText("port");
     int port = call.address().port();
     if (port == 0) {
-      return withoutPort(situation, caller, call, service, ports);
+      return withoutPort(service, ports);
     }
     boolean direct =
         service.text("/spec/clusterIP").equals("None")
@@ -97,27 +84,22 @@ public final class WrongPort implements CallRule {
       if (unseen.isPresent()) {
         return unseen.map(edit -> edit.staleSuspect().because(summary));
       }
-      if (isConfiguredInAnother(situation, call)) {
+      if (isConfiguredInAnother()) {
         return Optional.empty();
       }
     }
     Text edited = Phrases.edited(situation, service, "spec.ports");
-    if (!edited.isEmpty()
-        && ports.size() == 1
-        && Addresses.release(situation, caller, call).isEmpty()) {
+    if (!edited.isEmpty() && ports.size() == 1 && !origin().wasReleased()) {
       return Optional.of(
           new Suspect(CauseKind.WRONG_ADDRESS, service, summary)
               .because(edited)
               .fix(ProposedFix.restore(service, "/spec/ports/0/port", IntNode.valueOf(port))));
     }
+    Optional<PodSetting> wrong = call.portSetting().or(call::setting);
     return Optional.of(
-        Addresses.suspect(
-            situation,
-            caller,
-            call,
-            summary,
-            call.portSetting().or(call::setting),
-            value -> value.replace(String.valueOf(port), ports.getFirst())));
+        origin()
+            .suspect(
+                summary, wrong, value -> value.replace(String.valueOf(port), ports.getFirst())));
   }
 
   /** In place of a missing NAME_PORT, Kubernetes sets one that begins with tcp://. */
@@ -131,8 +113,7 @@ public final class WrongPort implements CallRule {
   /**
    * The variable with the port is gone, from the template or from the ConfigMap that was edited.
    */
-  private static Optional<Suspect> withoutPort(
-      Situation situation, Workload caller, Call call, ApiObject service, List<String> ports) {
+  private Optional<Suspect> withoutPort(ApiObject service, List<String> ports) {
     if (call.setting().filter(host -> host.value().equals(call.address().host())).isEmpty()
         || call.errors().stream().anyMatch(error -> hasPort(error, ports))
         || ports.contains("80")
@@ -140,54 +121,40 @@ public final class WrongPort implements CallRule {
       return Optional.empty();
     }
     PodSetting host = call.setting().get();
-    List<String> maps =
-        PodSetting.environment(caller).stream().filter(id -> id.startsWith("ConfigMap/")).toList();
-    Optional<String> map =
-        ConfigEdit.of(situation, caller)
-            .map(edit -> edit.source().id())
-            .filter(maps::contains)
-            .findFirst()
-            .or(
-                () ->
-                    maps.stream()
-                        .filter(
-                            _ ->
-                                maps.size() == 1
-                                    && call.errors()
-                                        .getLast()
-                                        .text()
-                                        .matches(
-                                            ".*("
-                                                + Pattern.quote(host.value())
-                                                + ":(\\D|$)|(bad|invalid|missing) port).*"))
-                        .findFirst());
-    if (map.isEmpty() && Addresses.release(situation, caller, call).isEmpty()) {
+    Optional<String> map = mapThatLacksThePort(host);
+    if (map.isEmpty() && !origin().wasReleased()) {
       return Optional.empty();
     }
+    if (map.isEmpty() && call.errors().stream().anyMatch(one -> one.isFaultOf(AtFault.SERVER))) {
+      Text moved = Text.of("diagnosis.began-with-release", caller, caller);
+      return Optional.of(origin().suspect(moved, call.setting(), value -> value));
+    }
+    String name = host.portName();
     Text summary =
         Text.of(
-            "diagnosis.no-port",
-            caller,
-            call.address(),
-            host.portName(),
-            service,
-            String.join(", ", ports));
-    return Optional.of(
-        Addresses.suspect(
-            situation,
-            caller,
-            call,
-            summary,
-            map.map(
-                id -> new PodSetting(host.container(), host.portName(), "", id, host.portName())),
-            _ -> ports.getFirst()));
+            "diagnosis.no-port", caller, call.address(), name, service, String.join(", ", ports));
+    Optional<PodSetting> lost = map.map(id -> new PodSetting(host.container(), name, "", id, name));
+    return Optional.of(origin().suspect(summary, lost, _ -> ports.getFirst()));
+  }
+
+  /** The one that was edited, or the only one if the error shows that the port is missing. */
+  private Optional<String> mapThatLacksThePort(PodSetting host) {
+    List<String> maps =
+        PodSetting.environment(caller).stream().filter(id -> id.startsWith("ConfigMap/")).toList();
+    String noPort = ".*(" + Pattern.quote(host.value()) + ":(\\D|$)|(bad|invalid|missing) port).*";
+    boolean shows = call.errors().getLast().text().matches(noPort);
+    return ConfigEdit.of(situation, caller)
+        .map(edit -> edit.source().id())
+        .filter(maps::contains)
+        .findFirst()
+        .or(() -> shows && maps.size() == 1 ? Optional.of(maps.getFirst()) : Optional.empty());
   }
 
   /**
    * Whether another workload is configured with this address. If so, the caller only passed on that
    * workload's error.
    */
-  private static boolean isConfiguredInAnother(Situation situation, Call call) {
+  private boolean isConfiguredInAnother() {
     return situation.calls().stream()
         .anyMatch(
             other ->
@@ -196,7 +163,7 @@ public final class WrongPort implements CallRule {
                     && other.address().port() == call.address().port());
   }
 
-  private static Suspect withItsRow(Suspect suspect, Call call) {
+  private Suspect withItsRow(Suspect suspect) {
     call.errors().stream()
         .flatMap(error -> error.known().stream())
         .filter(row -> !row.ports().isEmpty())

@@ -42,23 +42,15 @@ public final class WrongProtocol implements CallRule {
         && !situation.traffic().fails()) {
       return Optional.empty();
     }
+    String number = port.path("port").asText();
     Text summary =
-        Text.of(
-            "diagnosis.protocol",
-            service,
-            port.path("port").asText(),
-            protocol(port),
-            backend,
-            declared);
+        Text.of("diagnosis.protocol", service, number, protocol(port), backend, declared);
+    String pointer = "/spec/ports/" + service.list("/spec/ports").indexOf(port) + "/protocol";
     return Optional.of(
         new Suspect(CauseKind.SERVICE_PROTOCOL, service, summary)
             .in(backend)
             .because(Phrases.edited(situation, service, "spec.ports"))
-            .fix(
-                ProposedFix.restore(
-                    service,
-                    "/spec/ports/" + service.list("/spec/ports").indexOf(port) + "/protocol",
-                    TextNode.valueOf(declared))));
+            .fix(ProposedFix.restore(service, pointer, TextNode.valueOf(declared))));
   }
 
   private static boolean differs(JsonNode port, Workload backend) {

@@ -65,36 +65,24 @@ public final class WrongTargetPort implements ServiceRule {
       Situation situation, ApiObject service, JsonNode port, Workload workload) {
     List<Integer> declared = Services.ports(workload);
     Text edited = Phrases.edited(situation, service, "spec.ports");
+    int offered = port.path("port").asInt();
+    String target = port.path("targetPort").asText();
+    Text summary =
+        Text.of(
+            "diagnosis.target-port", service, String.valueOf(offered), target, workload, declared);
     Suspect suspect =
-        new Suspect(
-                CauseKind.SERVICE_TARGET_PORT,
-                service,
-                Text.of(
-                    "diagnosis.target-port",
-                    service,
-                    port.path("port").asText(),
-                    port.path("targetPort").asText(),
-                    workload,
-                    declared))
+        new Suspect(CauseKind.SERVICE_TARGET_PORT, service, summary)
             .because(edited)
             .advise(Text.of("diagnosis.target-port-advice"));
-    Optional<WorkloadRelease> release =
-        WorkloadRelease.of(situation.cluster(), workload)
-            .filter(one -> situation.recent(one.at()) && one.touches(PORTS));
+    Optional<WorkloadRelease> release = situation.recentRelease(workload, PORTS);
     if (edited.isEmpty() && release.isPresent()) {
       return suspect.blame(situation, workload, release.get(), anyOf(PORTS, COMMAND));
     }
     if (declared.isEmpty()) {
       return suspect;
     }
-    int likeliest =
-        declared.contains(port.path("port").asInt())
-            ? port.path("port").asInt()
-            : declared.getFirst();
-    return suspect.fix(
-        ProposedFix.restore(
-            service,
-            "/spec/ports/" + service.list("/spec/ports").indexOf(port) + "/targetPort",
-            IntNode.valueOf(likeliest)));
+    int likeliest = declared.contains(offered) ? offered : declared.getFirst();
+    String pointer = "/spec/ports/" + service.list("/spec/ports").indexOf(port) + "/targetPort";
+    return suspect.fix(ProposedFix.restore(service, pointer, IntNode.valueOf(likeliest)));
   }
 }

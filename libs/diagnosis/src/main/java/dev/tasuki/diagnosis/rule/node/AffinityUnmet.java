@@ -5,6 +5,7 @@ import static dev.tasuki.diagnosis.change.TemplateFields.POD_AFFINITY;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
 
@@ -21,20 +22,14 @@ public final class AffinityUnmet implements SchedulingRule {
         pod.says("anti-affinity")
             ? "pod anti-affinity"
             : pod.says("pod affinity") ? "pod affinity" : "topologySpreadConstraints";
+    Workload workload = failure.workload();
+    long waiting = workload.live().stream().filter(one -> one.node().isEmpty()).count();
+    Text summary =
+        Text.of("diagnosis.affinity-unplaced", workload, workload.desired(), rule, waiting);
     Suspect suspect =
         failure
-            .suspect(
-                CauseKind.POD_AFFINITY,
-                Text.of(
-                    "diagnosis.affinity-unplaced",
-                    failure.workload(),
-                    failure.workload().desired(),
-                    rule,
-                    failure.workload().live().stream().filter(one -> one.node().isEmpty()).count()))
-            .reason(
-                rule.equals("topologySpreadConstraints")
-                    ? "spread"
-                    : rule.substring("pod ".length()))
+            .suspect(CauseKind.POD_AFFINITY, summary)
+            .reason(rule.startsWith("pod ") ? rule.substring("pod ".length()) : "spread")
             .because(pod.scheduler())
             .advise(Text.of("diagnosis.affinity-advice"));
     return Optional.of(pod.fewerOrRelease(suspect, POD_AFFINITY));

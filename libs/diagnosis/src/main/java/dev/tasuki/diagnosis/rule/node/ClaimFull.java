@@ -11,6 +11,7 @@ import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
+import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
@@ -80,20 +81,17 @@ public final class ClaimFull implements PodRule {
             .filter(mount -> !mount.path("readOnly").asBoolean())
             .flatMap(mount -> Mount.of(pod, mount).stream())
             .toList();
-    return writtenTo(mounts, error)
-        .flatMap(
-            mount ->
-                situation
-                    .cluster()
-                    .find("PersistentVolumeClaim", writer.namespace(), mount.claim())
-                    .map(claim -> suspect(writer, claim, mount)))
-        .map(
-            suspect ->
-                error
-                    .known()
-                    .map(suspect::known)
-                    .orElse(suspect)
-                    .because(Phrases.logs(reporter, error)));
+    Optional<Mount> mount = writtenTo(mounts, error);
+    Cluster cluster = situation.cluster();
+    Optional<ApiObject> claim =
+        mount.flatMap(
+            one -> cluster.find("PersistentVolumeClaim", writer.namespace(), one.claim()));
+    if (claim.isEmpty()) {
+      return Optional.empty();
+    }
+    Suspect suspect = suspect(writer, claim.get(), mount.get());
+    error.known().ifPresent(suspect::known);
+    return Optional.of(suspect.because(Phrases.logs(reporter, error)));
   }
 
   private static boolean saysFull(ErrorLine error) {

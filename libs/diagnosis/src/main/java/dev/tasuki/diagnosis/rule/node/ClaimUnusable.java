@@ -37,7 +37,8 @@ public final class ClaimUnusable implements SchedulingRule {
         && !pod.says("unbound|persistent volumes to bind|VolumeBinding|storageclass")) {
       return Optional.empty();
     }
-    return pod.claims().stream()
+    return cluster
+        .claims(pod.pod())
         .filter(claim -> !claim.text("/status/phase").equals("Bound"))
         .findFirst()
         .map(claim -> unbound(pod, claim));
@@ -69,13 +70,10 @@ public final class ClaimUnusable implements SchedulingRule {
             .findFirst()
             .map(event -> Text.of("diagnosis.says", Phrases.quoted(event.message())))
             .orElseGet(pod::scheduler);
+    Text summary = Text.of("diagnosis.claim-unbound", claim, failure.workload());
     Suspect suspect =
         failure
-            .suspect(
-                new Suspect(
-                    CauseKind.CLAIM_UNBOUND,
-                    claim,
-                    Text.of("diagnosis.claim-unbound", claim, failure.workload())))
+            .suspect(new Suspect(CauseKind.CLAIM_UNBOUND, claim, summary))
             .reason(mismatch.map(VolumeMismatch::reason).orElse(""))
             .because(mismatch.map(VolumeMismatch::text).orElse(Text.EMPTY))
             .because(said)

@@ -1,11 +1,13 @@
 package dev.tasuki.diagnosis.rule.node;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.rule.WorkloadRule;
+import dev.tasuki.diagnosis.snapshot.ApiEvent;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
@@ -14,6 +16,7 @@ import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,7 +28,15 @@ public final class Evicted implements WorkloadRule {
       Pattern.compile(
           "exceeds the total limit|exceeded its local ephemeral storage limit|EmptyDir volume .* exceeds");
 
-  private record Eviction(String pod, String node, Instant at, String message) {}
+  private record Eviction(String pod, String node, Instant at, String message) {
+    Eviction(Pod pod) {
+      this(pod.name(), pod.node(), pod.lastFailure(), pod.resource().text("/status/message"));
+    }
+
+    Eviction(ApiEvent event) {
+      this(event.about(), event.resource().text("/source/host"), event.at(), event.message());
+    }
+  }
 
   @Override
   public Optional<Suspect> check(Situation situation, Workload workload) {
@@ -51,15 +62,7 @@ public final class Evicted implements WorkloadRule {
   /** A pod that exits with 0 when it is evicted is left as Succeeded, and only its event tells. */
   private static Stream<Eviction> evictions(Situation situation, Workload workload) {
     return Stream.concat(
-        workload.pods().stream()
-            .filter(Pod::evicted)
-            .map(
-                pod ->
-                    new Eviction(
-                        pod.name(),
-                        pod.node(),
-                        pod.lastFailure(),
-                        pod.resource().text("/status/message"))),
+        workload.pods().stream().filter(Pod::evicted).map(Eviction::new),
         situation
             .cluster()
             .events(workload.namespace())
@@ -69,13 +72,7 @@ public final class Evicted implements WorkloadRule {
                     situation.within(LATELY, event.at())
                         || workload.pods().stream()
                             .anyMatch(pod -> !pod.live() && pod.name().equals(event.about())))
-            .map(
-                event ->
-                    new Eviction(
-                        event.about(),
-                        event.resource().text("/source/host"),
-                        event.at(),
-                        event.message())));
+            .map(Eviction::new));
   }
 
   private static Suspect suspect(Situation situation, Workload workload, Eviction last) {
@@ -102,19 +99,16 @@ public final class Evicted implements WorkloadRule {
 
   /** Absent if the node reports none. */
   static Optional<Suspect> pressure(Situation situation, ApiObject node) {
-    return Stream.of("DiskPressure", "MemoryPressure", "PIDPressure")
-        .flatMap(type -> node.condition(type, "True").stream())
-        .findFirst()
-        .map(
-            pressure ->
-                new Suspect(
-                        CauseKind.NODE_PRESSURE,
-                        node,
-                        Text.of(
-                            "diagnosis.pressure",
-                            node,
-                            pressure.path("type").asText(),
-                            situation.age(ApiFields.time(pressure.path("lastTransitionTime")))))
-                    .advise(Text.of("diagnosis.pressure-advice", node.name())));
+    for (String type : List.of("DiskPressure", "MemoryPressure", "PIDPressure")) {
+      Optional<JsonNode> pressure = node.condition(type, "True");
+      if (pressure.isPresent()) {
+        String age = situation.age(ApiFields.time(pressure.get().path("lastTransitionTime")));
+        Text summary = Text.of("diagnosis.pressure", node, type, age);
+        return Optional.of(
+            new Suspect(CauseKind.NODE_PRESSURE, node, summary)
+                .advise(Text.of("diagnosis.pressure-advice", node.name())));
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -19,27 +19,14 @@ public final class HostPortTaken implements SchedulingRule {
       return Optional.empty();
     }
     Failure failure = pod.failure();
-    List<String> ports = pod.pod().at("/spec").findValuesAsText("hostPort");
+    String ports = String.join(", ", Unplaced.hostPorts(failure.pod()));
     List<Workload> holders =
         failure.situation().workloads().stream()
-            .filter(
-                one ->
-                    one.live().stream()
-                        .anyMatch(
-                            other ->
-                                !other.node().isEmpty()
-                                    && other
-                                        .resource()
-                                        .at("/spec")
-                                        .findValuesAsText("hostPort")
-                                        .stream()
-                                        .anyMatch(ports::contains)))
+            .filter(one -> one.live().stream().anyMatch(pod::holdsItsPort))
             .toList();
     Suspect suspect =
         failure
-            .suspect(
-                CauseKind.HOST_PORT,
-                Text.of("diagnosis.host-port", failure.workload(), String.join(", ", ports)))
+            .suspect(CauseKind.HOST_PORT, Text.of("diagnosis.host-port", failure.workload(), ports))
             .because(
                 holders.isEmpty()
                     ? pod.scheduler()

@@ -25,25 +25,23 @@ public final class NoRoom implements SchedulingRule {
       return Optional.empty();
     }
     Failure failure = pod.failure();
-    List<String> excessive = tooLarge(pod);
-    Optional<String> tooLarge = excessive.stream().findFirst();
-    String resource = tooLarge.or(() -> ApiFields.group(SHORT, pod.message())).orElse("cpu");
+    List<String> lacking =
+        SHORT.matcher(pod.message()).results().map(match -> match.group(1)).distinct().toList();
+    Optional<String> tooLarge = lacking.stream().filter(one -> isTooLarge(pod, one)).findFirst();
+    String resource = tooLarge.orElse(lacking.isEmpty() ? "cpu" : lacking.getFirst());
     String asked = asked(pod, resource);
-    Text others = others(pod, resource, excessive);
+    Text first =
+        tooLarge.isPresent()
+            ? Text.of("diagnosis.too-large", failure.workload(), resource, asked)
+            : Text.of("diagnosis.no-room", failure.workload(), resource, asked);
+    Text summary = Phrases.sentences(first, others(pod, resource, lacking));
     Suspect suspect =
         tooLarge.isPresent()
             ? failure
-                .suspect(
-                    CauseKind.REQUEST_TOO_LARGE,
-                    Phrases.sentences(
-                        Text.of("diagnosis.too-large", failure.workload(), resource, asked),
-                        others))
+                .suspect(CauseKind.REQUEST_TOO_LARGE, summary)
                 .advise(Text.of("diagnosis.too-large-advice"))
             : failure
-                .suspect(
-                    CauseKind.NO_ROOM,
-                    Phrases.sentences(
-                        Text.of("diagnosis.no-room", failure.workload(), resource, asked), others))
+                .suspect(CauseKind.NO_ROOM, summary)
                 .advise(Text.of("diagnosis.no-room-advice"));
     suspect.reason(pod.says("Insufficient") ? resource : "pods").because(pod.scheduler());
     TemplateFields fields = TemplateFields.amount(resource);
@@ -55,18 +53,14 @@ public final class NoRoom implements SchedulingRule {
   }
 
   /** The other resources that it lacks, since a fix of the first alone would not place it. */
-  private static Text others(Unplaced pod, String first, List<String> excessive) {
+  private static Text others(Unplaced pod, String first, List<String> lacking) {
     return Phrases.sentences(
-        SHORT
-            .matcher(pod.message())
-            .results()
-            .map(match -> match.group(1))
-            .distinct()
+        lacking.stream()
             .filter(one -> !one.equals(first))
             .limit(3)
             .map(
                 one ->
-                    excessive.contains(one)
+                    isTooLarge(pod, one)
                         ? Text.of("diagnosis.too-large-also", one, asked(pod, one))
                         : Text.of("diagnosis.no-room-also", one, asked(pod, one)))
             .toArray(Text[]::new));
@@ -87,28 +81,15 @@ public final class NoRoom implements SchedulingRule {
         .collect(Collectors.joining(" + "));
   }
 
-  /** The resources for which the pod's request exceeds the capacity of every eligible node. */
-  private static List<String> tooLarge(Unplaced pod) {
+  /** Whether the pod's request exceeds the capacity of every eligible node. */
+  private static boolean isTooLarge(Unplaced pod, String resource) {
     List<ApiObject> nodes = pod.candidates();
-    return SHORT
-        .matcher(pod.message())
-        .results()
-        .map(match -> match.group(1))
-        .filter(
-            _ ->
-                pod.failure().cluster().hasAll("Node", "")
-                    && !nodes.isEmpty()
-                    && !pod.mayGetANewNode())
-        .filter(
-            resource -> {
-              double asked = pod.failure().pod().requested(resource);
-              return nodes.stream()
-                  .map(node -> node.at("/status/allocatable"))
-                  .allMatch(
-                      has ->
-                          has.isObject()
-                              && ApiFields.quantity(has.path(resource).asText()) < asked);
-            })
-        .toList();
+    if (!pod.failure().cluster().hasAll("Node", "") || nodes.isEmpty() || pod.mayGetANewNode()) {
+      return false;
+    }
+    double asked = pod.failure().pod().requested(resource);
+    return nodes.stream()
+        .map(node -> node.at("/status/allocatable"))
+        .allMatch(has -> has.isObject() && ApiFields.quantity(has.path(resource).asText()) < asked);
   }
 }

@@ -47,24 +47,19 @@ public final class NodeDown implements WorkloadRule {
   static Optional<Suspect> of(Failure failure, ApiObject node) {
     return node.condition("Ready", "Unknown")
         .or(() -> node.condition("Ready", "False"))
-        .map(
-            ready ->
-                new Suspect(
-                        CauseKind.NODE_DOWN,
-                        node,
-                        Text.of(
-                            "diagnosis.node-down",
-                            node,
-                            failure.pod(),
-                            failure.workload(),
-                            failure
-                                .situation()
-                                .age(ApiFields.time(ready.path("lastTransitionTime"))),
-                            Phrases.quoted(ready.path("message").asText())))
-                    .reason(component(ready))
-                    .in(failure.workload())
-                    .at(failure.pod().name(), "")
-                    .advise(Text.of("diagnosis.node-down-advice", node.name())));
+        .map(ready -> suspect(failure, node, ready));
+  }
+
+  private static Suspect suspect(Failure failure, ApiObject node, JsonNode ready) {
+    String age = failure.situation().age(ApiFields.time(ready.path("lastTransitionTime")));
+    Text said = Phrases.quoted(ready.path("message").asText());
+    Text summary =
+        Text.of("diagnosis.node-down", node, failure.pod(), failure.workload(), age, said);
+    return new Suspect(CauseKind.NODE_DOWN, node, summary)
+        .reason(component(ready))
+        .in(failure.workload())
+        .at(failure.pod().name(), "")
+        .advise(Text.of("diagnosis.node-down-advice", node.name()));
   }
 
   /** The part of the node that fails, by its condition Ready; empty if that does not say. */

@@ -38,13 +38,10 @@ public final class NodesCordoned implements SchedulingRule {
       return Optional.empty();
     }
     ApiObject first = fitting.getFirst();
+    Text summary = Text.of("diagnosis.cordoned", failure.workload(), Phrases.some(fitting));
     Suspect suspect =
         failure
-            .suspect(
-                new Suspect(
-                    CauseKind.NODE_CORDONED,
-                    first,
-                    Text.of("diagnosis.cordoned", failure.workload(), Phrases.some(fitting))))
+            .suspect(new Suspect(CauseKind.NODE_CORDONED, first, summary))
             .because(Phrases.edited(failure.situation(), first, "spec.unschedulable"))
             .because(pod.scheduler());
     if (fitting.stream().anyMatch(NodeUse::isCordonedOnPurpose)) {

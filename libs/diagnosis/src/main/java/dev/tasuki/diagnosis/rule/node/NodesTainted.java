@@ -61,13 +61,10 @@ public final class NodesTainted implements SchedulingRule {
     List<ApiObject> alike =
         tainted.stream().filter(one -> pod.taints(one).contains(taint)).toList();
     Text edited = Phrases.edited(failure.situation(), node, "spec.taints");
+    Text summary = Text.of("diagnosis.tainted", failure.workload(), taint, Phrases.some(alike));
     Suspect suspect =
         failure
-            .suspect(
-                new Suspect(
-                    CauseKind.NODE_TAINTED,
-                    node,
-                    Text.of("diagnosis.tainted", failure.workload(), taint, Phrases.some(alike))))
+            .suspect(new Suspect(CauseKind.NODE_TAINTED, node, summary))
             .because(edited)
             .because(pod.scheduler())
             .advise(

@@ -6,7 +6,6 @@ import dev.tasuki.diagnosis.rule.PodRule;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.values.message.Text;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,11 +19,7 @@ public final class OnlyOneNode implements PodRule {
         failure.workload().ready().stream()
             .filter(pod -> !failing.contains(pod) && revision(pod).equals(revision(failure.pod())))
             .toList();
-    boolean settled =
-        !failure.situation().within(Duration.ofMinutes(1), failure.pod().resource().created())
-            || failure.container().end().isPresent();
-    if (!settled
-        || failing.size() < 2
+    if (failing.size() < 2
         || healthy.isEmpty()
         || !failing.stream().allMatch(pod -> pod.node().equals(node))
         || healthy.stream().anyMatch(pod -> pod.node().equals(node))) {

@@ -12,22 +12,16 @@ import java.util.Optional;
 public final class Preempted implements SchedulingRule {
   @Override
   public Optional<Suspect> check(Unplaced pod) {
+    if (!pod.says("Insufficient|Too many pods|free ports")) {
+      return Optional.empty();
+    }
     Failure failure = pod.failure();
     return failure
         .cluster()
         .events(pod.pod().namespace())
-        .filter(
-            event ->
-                event.is("Preempted")
-                    && failure.workload().named(event.about())
-                    && pod.says("Insufficient|Too many pods|free ports"))
+        .filter(event -> event.is("Preempted") && failure.workload().named(event.about()))
         .findFirst()
-        .map(
-            event ->
-                failure
-                    .suspect(suspect(failure, event))
-                    .because(pod.scheduler())
-                    .advise(Text.of("diagnosis.preempted-advice", failure.workload())));
+        .map(event -> failure.suspect(suspect(failure, event)).because(pod.scheduler()));
   }
 
   private static Suspect suspect(Failure failure, ApiEvent event) {
@@ -38,26 +32,26 @@ public final class Preempted implements SchedulingRule {
             .filter(
                 one ->
                     (one.namespace().equals(namespace) && one.named(name))
-                        || one.pods().stream()
-                            .anyMatch(
-                                pod ->
-                                    event
-                                        .message()
-                                        .contains(pod.resource().at("/metadata/uid").asText("?"))))
+                        || isMentioned(one, event))
             .findFirst();
     String by =
         taker
-            .map(
-                one ->
-                    one
-                        + " (priorityClassName "
-                        + one.template().at("/spec/priorityClassName").asText("-")
-                        + ")")
+            .map(Preempted::withPriority)
             .orElse(name.isEmpty() ? event.message() : "Pod/" + namespace + "/" + name);
-    return new Suspect(
-        CauseKind.PREEMPTED,
-        taker.orElse(failure.workload()).resource(),
-        Text.of(
-            "diagnosis.preempted", failure.workload(), failure.situation().age(event.at()), by));
+    Workload workload = failure.workload();
+    Text summary =
+        Text.of("diagnosis.preempted", workload, failure.situation().age(event.at()), by);
+    return new Suspect(CauseKind.PREEMPTED, taker.orElse(workload).resource(), summary)
+        .advise(Text.of("diagnosis.preempted-advice", workload));
+  }
+
+  private static boolean isMentioned(Workload workload, ApiEvent event) {
+    return workload.pods().stream()
+        .anyMatch(pod -> event.message().contains(pod.resource().at("/metadata/uid").asText("?")));
+  }
+
+  private static String withPriority(Workload workload) {
+    String priority = workload.template().at("/spec/priorityClassName").asText("-");
+    return workload + " (priorityClassName " + priority + ")";
   }
 }

@@ -14,7 +14,9 @@ import dev.tasuki.diagnosis.snapshot.ApiSelectors;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,26 +31,16 @@ public record Unplaced(Failure failure, String message) {
       Pattern.compile("\\.? (no new claims to deallocate|preemption:|not found$).*");
 
   static Optional<Unplaced> of(Failure failure) {
+    if (!failure.pod().node().isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<JsonNode> condition = failure.pod().resource().condition("PodScheduled", "False");
+    Stream<String> events =
+        failure.events("FailedScheduling").filter(said -> !NodesOnDemand.isKarpenters(said));
     String message =
-        failure
-            .pod()
-            .resource()
-            .condition("PodScheduled", "False")
-            .map(one -> one.path("message").asText())
-            .or(
-                () ->
-                    failure
-                        .events("FailedScheduling")
-                        .filter(said -> !NodesOnDemand.isKarpenters(said))
-                        .findFirst())
-            .orElse("");
-    return Optional.of(
-            new Unplaced(
-                failure,
-                message
-                    .replaceFirst("\" not found$", "\" not found.")
-                    .transform(text -> REMARKS.matcher(text).replaceFirst(""))))
-        .filter(_ -> failure.pod().node().isEmpty());
+        condition.map(one -> one.path("message").asText()).or(events::findFirst).orElse("");
+    String closed = message.replaceFirst("\" not found$", "\" not found.");
+    return Optional.of(new Unplaced(failure, REMARKS.matcher(closed).replaceFirst("")));
   }
 
   ApiObject pod() {
@@ -81,22 +73,10 @@ public record Unplaced(Failure failure, String message) {
 
   /** Those of them that can have its volumes too. */
   List<ApiObject> eligible() {
-    List<ApiObject> volumes =
-        claims().stream()
-            .flatMap(
-                claim ->
-                    failure
-                        .cluster()
-                        .find("PersistentVolume", "", claim.text("/spec/volumeName"))
-                        .stream())
-            .toList();
+    List<JsonNode> required =
+        failure.cluster().volumes(pod()).map(one -> one.at("/spec/nodeAffinity/required")).toList();
     return selected().stream()
-        .filter(
-            node ->
-                volumes.stream()
-                    .allMatch(
-                        volume ->
-                            ApiSelectors.admits(volume.at("/spec/nodeAffinity/required"), node)))
+        .filter(node -> required.stream().allMatch(terms -> ApiSelectors.admits(terms, node)))
         .toList();
   }
 
@@ -167,18 +147,23 @@ public record Unplaced(Failure failure, String message) {
   }
 
   private boolean excludes(Pod other) {
-    List<String> ports = pod().at("/spec").findValuesAsText("hostPort");
-    return other.resource().at("/spec").findValuesAsText("hostPort").stream()
-            .anyMatch(ports::contains)
+    List<JsonNode> terms =
+        pod().list("/spec/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution");
+    Map<String, String> labels = other.resource().labels();
+    return holdsItsPort(other)
         || (other.resource().namespace().equals(pod().namespace())
-            && pod()
-                .list(
-                    "/spec/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution")
-                .stream()
-                .anyMatch(
-                    term ->
-                        LabelSelectors.fits(
-                            term.path("labelSelector"), other.resource().labels())));
+            && terms.stream()
+                .anyMatch(one -> LabelSelectors.fits(one.path("labelSelector"), labels)));
+  }
+
+  /** Whether the other pod has a node, and there a port that this one asks for. */
+  boolean holdsItsPort(Pod other) {
+    return !other.node().isEmpty()
+        && !Collections.disjoint(hostPorts(failure.pod()), hostPorts(other));
+  }
+
+  static List<String> hostPorts(Pod pod) {
+    return pod.resource().at("/spec").findValuesAsText("hostPort");
   }
 
   private List<String> requestedResources() {
@@ -218,14 +203,6 @@ public record Unplaced(Failure failure, String message) {
     return pod().at("/spec/volumes").findValuesAsText("claimName");
   }
 
-  List<ApiObject> claims() {
-    return claimNames().stream()
-        .flatMap(
-            name ->
-                failure.cluster().find("PersistentVolumeClaim", pod().namespace(), name).stream())
-        .toList();
-  }
-
   /**
    * Scales back to the pods that have a node, if more were asked for lately; else judges the
    * release.
@@ -234,13 +211,7 @@ public record Unplaced(Failure failure, String message) {
     Workload workload = failure.workload();
     long placed = workload.live().stream().filter(pod -> !pod.node().isEmpty()).count();
     Text scaled = Phrases.scaled(failure.situation(), workload);
-    boolean autoscaled =
-        failure
-            .cluster()
-            .all("HorizontalPodAutoscaler", workload.namespace())
-            .anyMatch(
-                scaler ->
-                    scaler.text("/spec/scaleTargetRef/name").equals(workload.resource().name()));
+    boolean autoscaled = failure.cluster().autoscalersByName(workload).findAny().isPresent();
     if (scaled.isEmpty()
         || placed == 0
         || placed >= workload.desired()

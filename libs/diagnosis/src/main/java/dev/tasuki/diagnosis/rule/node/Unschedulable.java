@@ -11,7 +11,6 @@ import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.values.message.Text;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,10 +19,6 @@ public final class Unschedulable implements SchedulingRule {
   @Override
   public Optional<Suspect> check(Unplaced pod) {
     Failure failure = pod.failure();
-    if (pod.message().isEmpty()
-        && failure.situation().within(Duration.ofSeconds(30), pod.pod().created())) {
-      return Optional.empty();
-    }
     Suspect suspect =
         failure
             .suspect(

@@ -10,6 +10,7 @@ import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
@@ -30,14 +31,7 @@ public final class VolumeElsewhere implements SchedulingRule {
       return Optional.empty();
     }
     List<String> claims =
-        pod.claims().stream()
-            .map(
-                claim ->
-                    claim.id()
-                        + " ("
-                        + String.join(", ", ApiFields.texts(claim.at("/spec/accessModes")))
-                        + ")")
-            .toList();
+        failure.cluster().claims(pod.pod()).map(VolumeElsewhere::withAccessModes).toList();
     String selector = ApiFields.pairs(pod.pod().at("/spec/nodeSelector"));
     Suspect suspect =
         failure
@@ -51,5 +45,9 @@ public final class VolumeElsewhere implements SchedulingRule {
             .because(selector.isEmpty() ? Text.EMPTY : Text.of("diagnosis.pod-selects", selector))
             .advise(Text.of("diagnosis.volume-conflict-advice"));
     return Optional.of(pod.fewerOrRelease(suspect, anyOf(NODE_SELECTION, POD_AFFINITY, CLAIMS)));
+  }
+
+  private static String withAccessModes(ApiObject claim) {
+    return claim + " (" + String.join(", ", ApiFields.texts(claim.at("/spec/accessModes"))) + ")";
   }
 }

@@ -50,32 +50,27 @@ record VolumeMismatch(String reason, Text text) {
   private static List<VolumeMismatch> between(ApiObject claim, ApiObject volume) {
     List<VolumeMismatch> all = new ArrayList<>();
     String type = claim.text("/spec/storageClassName");
-    if (!type.equals(volume.text("/spec/storageClassName"))) {
-      all.add(
-          new VolumeMismatch(
-              "storage-class",
-              Text.of(
-                  "diagnosis.volume-class", volume, volume.text("/spec/storageClassName"), type)));
+    String offeredType = volume.text("/spec/storageClassName");
+    if (!type.equals(offeredType)) {
+      Text text = Text.of("diagnosis.volume-class", volume, offeredType, type);
+      all.add(new VolumeMismatch("storage-class", text));
     }
     List<String> modes = ApiFields.texts(claim.at("/spec/accessModes"));
     List<String> offered = ApiFields.texts(volume.at("/spec/accessModes"));
     if (!offered.containsAll(modes)) {
-      all.add(
-          new VolumeMismatch(
-              "access-mode",
-              Text.of(
-                  "diagnosis.volume-modes",
-                  volume,
-                  String.join(", ", offered),
-                  String.join(", ", modes))));
+      Text text =
+          Text.of(
+              "diagnosis.volume-modes",
+              volume,
+              String.join(", ", offered),
+              String.join(", ", modes));
+      all.add(new VolumeMismatch("access-mode", text));
     }
     String size = claim.text("/spec/resources/requests/storage");
-    if (ApiFields.quantity(size) > ApiFields.quantity(volume.text("/spec/capacity/storage"))) {
-      all.add(
-          new VolumeMismatch(
-              "capacity",
-              Text.of(
-                  "diagnosis.volume-size", volume, volume.text("/spec/capacity/storage"), size)));
+    String capacity = volume.text("/spec/capacity/storage");
+    if (ApiFields.quantity(size) > ApiFields.quantity(capacity)) {
+      Text text = Text.of("diagnosis.volume-size", volume, capacity, size);
+      all.add(new VolumeMismatch("capacity", text));
     }
     if (!LabelSelectors.fits(claim.at("/spec/selector"), volume.labels())) {
       all.add(new VolumeMismatch("selector", Text.of("diagnosis.volume-labels", volume)));

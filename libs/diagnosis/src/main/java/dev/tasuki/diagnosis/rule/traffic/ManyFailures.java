@@ -51,28 +51,28 @@ record ManyFailures(WorkloadLogs logs) {
       return Optional.empty();
     }
     ManyFailures rule = new ManyFailures(logs);
-    return rule.errors()
-        .filter(one -> isOfAPool(one) && logs.isRecentAndUnfixed(one.event()))
-        .filter(
-            one ->
-                failed.stream()
-                    .anyMatch(
-                        request -> Duration.between(request.at(), one.at()).abs().toSeconds() < 1))
-        .findFirst()
-        .map(
-            error ->
-                new LoggedHarm(
-                    Text.EMPTY,
-                    rule.ofPool()
-                        .reason(LoggedHarm.ISOLATED)
-                        .because(rule.quoted(error))
-                        .because(
-                            Text.of(
-                                "diagnosis.isolated",
-                                WorkloadLogs.count(failed),
-                                failed.getLast().answers().orElseThrow().route(),
-                                WorkloadLogs.status(failed.getLast()),
-                                WorkloadLogs.until(failed)))));
+    Optional<ErrorLine> error =
+        rule.errors()
+            .filter(one -> isOfAPool(one) && logs.isRecentAndUnfixed(one.event()))
+            .filter(one -> failed.stream().anyMatch(request -> cameTogether(request, one)))
+            .findFirst();
+    if (error.isEmpty()) {
+      return Optional.empty();
+    }
+    LogEvent.Answers last = failed.getLast().answers().orElseThrow();
+    Text few =
+        Text.of(
+            "diagnosis.isolated",
+            WorkloadLogs.count(failed),
+            last.route(),
+            last.status(),
+            WorkloadLogs.until(failed));
+    Suspect suspect = rule.ofPool().reason(LoggedHarm.ISOLATED).because(rule.quoted(error.get()));
+    return Optional.of(new LoggedHarm(Text.EMPTY, suspect.because(few)));
+  }
+
+  private static boolean cameTogether(LogEvent request, ErrorLine error) {
+    return Duration.between(request.at(), error.at()).abs().toSeconds() < 1;
   }
 
   private Optional<LoggedHarm> find() {
@@ -92,18 +92,14 @@ record ManyFailures(WorkloadLogs logs) {
     ErrorLine first = first(all, open, most);
     Suspect suspect = suspect(first, most).at(first.pod().name(), first.container());
     if (!LogTemplate.of(first.text()).equals(LogTemplate.of(most.text()))) {
-      suspect.because(
-          Phrases.sentences(
-              Text.of(
-                  "diagnosis.first-error",
-                  Phrases.moment(first.since()),
-                  Phrases.quoted(first.text())),
-              ownTimes(first)));
+      Text said = Phrases.quoted(first.text());
+      Text began = Text.of("diagnosis.first-error", Phrases.moment(first.since()), said);
+      suspect.because(Phrases.sentences(began, ownTimes(first)));
     }
     suspect
         .because(quoted(most))
         .because(first.known().map(KnownError::meaning).orElse(Text.EMPTY))
-        .because(logs.changeJustBefore(first.since()))
+        .because(logs.describeChangeBefore(first.since()))
         .because(logs.silence());
     return Optional.of(
         new LoggedHarm(
@@ -128,10 +124,8 @@ record ManyFailures(WorkloadLogs logs) {
             .flatMap(one -> ErrorLine.of(one.pod(), one.container(), one.event(), table).stream());
     Stream<ErrorLine> others =
         logs.logged(LogEvent.Role.REMARK)
-            .filter(
-                one ->
-                    one.event().level() != LogLevel.INFO
-                        && FAILURE.matcher(one.event().text()).find())
+            .filter(one -> one.event().level() != LogLevel.INFO)
+            .filter(one -> FAILURE.matcher(one.event().text()).find())
             .map(
                 one ->
                     new ErrorLine(
@@ -187,12 +181,9 @@ record ManyFailures(WorkloadLogs logs) {
                     isOfAPool(one)
                         || (one.event().level() != LogLevel.WARNING && (silent || isNew(one))))
             .toList();
-    return ErrorLine.count(fresh) >= NEW_ERRORS
-        || ErrorLine.count(
-                fresh.stream()
-                    .filter(one -> isOfAPool(one) || one.kind() == ErrorKind.TIMEOUT)
-                    .toList())
-            >= WAITS;
+    List<ErrorLine> waits =
+        fresh.stream().filter(one -> isOfAPool(one) || one.kind() == ErrorKind.TIMEOUT).toList();
+    return ErrorLine.count(fresh) >= NEW_ERRORS || ErrorLine.count(waits) >= WAITS;
   }
 
   /** The error with which the failures began. Later ones usually follow from it. */
@@ -222,10 +213,7 @@ record ManyFailures(WorkloadLogs logs) {
             ? logs.suspect(
                 CauseKind.DEPENDENCY, "timeout", Text.of("diagnosis.calls-time-out", workload))
             : logs.suspect(CauseKind.ERRORS, "", Text.of("diagnosis.many-failures", workload));
-    return suspect
-        .vague()
-        .advise(
-            Text.of("diagnosis.read-log", first.pod(), first.container(), workload.namespace()));
+    return suspect.vague().advise(Phrases.readLog(first));
   }
 
   private Suspect ofPool() {

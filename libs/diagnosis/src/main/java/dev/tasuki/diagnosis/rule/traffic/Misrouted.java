@@ -1,7 +1,6 @@
 package dev.tasuki.diagnosis.rule.traffic;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
-import dev.tasuki.diagnosis.change.TemplateFields;
 import dev.tasuki.diagnosis.log.LogEvent;
 import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.path.FailingRequests;
@@ -10,6 +9,7 @@ import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.path.Traffic;
 import dev.tasuki.diagnosis.rule.ConfigEdit;
 import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.RecentChange;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
@@ -44,6 +44,12 @@ public final class Misrouted {
           && logs.goesOn(event);
     }
 
+    boolean isNewlyNotFound() {
+      return isNotFound()
+          && keepsFailing()
+          && (event.surged() || Traffic.wasChanged(logs.situation().cluster(), logs.workload()));
+    }
+
     /** A gateway may strip a prefix. */
     boolean isFor(String route) {
       int path = route.indexOf('/');
@@ -59,29 +65,16 @@ public final class Misrouted {
 
   /** The backends whose logs are needed although no setting leads to them any more. */
   public static Stream<Workload> formerBackends(Situation situation) {
-    boolean suspected =
-        situation.path().stream()
-            .flatMap(one -> answered(new WorkloadLogs(situation, one)))
-            .anyMatch(
-                one ->
-                    one.isNotFound()
-                        && one.keepsFailing()
-                        && (one.event().surged()
-                            || Traffic.wasChanged(situation.cluster(), one.logs().workload())));
+    if (answered(situation, situation.path()).noneMatch(Answered::isNewlyNotFound)) {
+      return Stream.empty();
+    }
     return situation.workloads().stream()
-        .filter(
-            one ->
-                suspected
-                    && situation.depth(one) < 0
-                    && one.namespace().equals(situation.namespace())
-                    && !situation.services().of(one).isEmpty());
+        .filter(one -> situation.depth(one) < 0 && one.namespace().equals(situation.namespace()))
+        .filter(one -> !situation.services().of(one).isEmpty());
   }
 
   public static Optional<LoggedHarm> check(Situation situation) {
-    List<Answered> all =
-        situation.workloads().stream()
-            .flatMap(one -> answered(new WorkloadLogs(situation, one)))
-            .toList();
+    List<Answered> all = answered(situation, situation.workloads()).toList();
     List<Answered> failing =
         all.stream()
             .filter(one -> situation.depth(one.logs().workload()) >= 0 && one.keepsFailing())
@@ -98,6 +91,10 @@ public final class Misrouted {
     return Optional.empty();
   }
 
+  private static Stream<Answered> answered(Situation situation, List<Workload> workloads) {
+    return workloads.stream().flatMap(one -> answered(new WorkloadLogs(situation, one)));
+  }
+
   private static Stream<Answered> answered(WorkloadLogs logs) {
     return Stream.concat(
             logs.events(LogEvent.Role.ROUTE),
@@ -107,7 +104,7 @@ public final class Misrouted {
 
   private static boolean replaces(Answered failing, Answered served) {
     LogEvent before = served.event();
-    Duration pause = Duration.between(before.since(), before.at()).dividedBy(before.count() - 1);
+    Duration pause = before.pause();
     return !failing.logs().equals(served.logs())
         && failing.isFor(served.answers().route())
         && failing.event().since().isAfter(before.since().plus(pause))
@@ -193,35 +190,29 @@ public final class Misrouted {
     return situation.path().stream()
         .map(one -> new WorkloadLogs(situation, one))
         .filter(one -> !one.equals(served.logs()))
-        .filter(
-            one ->
-                instead.stream()
-                    .anyMatch(
-                        failing ->
-                            one.callees().contains(failing.logs())
-                                || (failing.logs().equals(one)
-                                    && !isNewToIt(failing)
-                                    && (failing.answers().servedBefore() > 0
-                                        || !one.changeJustBefore(onset).isEmpty()))))
+        .filter(one -> instead.stream().anyMatch(failing -> passesOn(one, failing, onset)))
         .min(
-            Comparator.comparing((WorkloadLogs one) -> one.changeJustBefore(onset).isEmpty())
+            Comparator.comparing((WorkloadLogs one) -> one.changeBefore(onset).isEmpty())
                 .thenComparingInt(WorkloadLogs::reach));
+  }
+
+  private static boolean passesOn(WorkloadLogs gateway, Answered failing, Instant onset) {
+    if (!failing.logs().equals(gateway)) {
+      return gateway.callees().contains(failing.logs());
+    }
+    return !isNewToIt(failing)
+        && (failing.answers().servedBefore() > 0 || gateway.changeBefore(onset).isPresent());
   }
 
   private static Suspect ofGateway(
       WorkloadLogs gateway, Instant onset, Text summary, Workload backend) {
-    Optional<ConfigEdit> edit = gateway.editJustBefore(onset);
-    if (edit.isPresent()) {
-      return edit.get().suspect(summary);
-    }
     Suspect suspect = gateway.suspect(CauseKind.WRONG_ADDRESS, "", summary);
-    return gateway
-        .releaseJustBefore(onset)
-        .map(
-            release ->
-                suspect.blame(
-                    gateway.situation(), gateway.workload(), release, TemplateFields.SPEC))
-        .orElseGet(() -> suspect.advise(Text.of("diagnosis.misrouted-advice", backend)));
+    return switch (gateway.changeBefore(onset).orElse(null)) {
+      case ConfigEdit edit -> edit.suspect(summary);
+      case RecentChange.Released one ->
+          suspect.blame(one.situation(), one.workload(), one.release(), one.fields());
+      case null -> suspect.advise(Text.of("diagnosis.misrouted-advice", backend));
+    };
   }
 
   /**

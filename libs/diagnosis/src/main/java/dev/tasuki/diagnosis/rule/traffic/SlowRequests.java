@@ -1,18 +1,19 @@
 package dev.tasuki.diagnosis.rule.traffic;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
-import dev.tasuki.diagnosis.change.TemplateFields;
-import dev.tasuki.diagnosis.change.WorkloadRelease;
+import dev.tasuki.diagnosis.errors.ErrorTable;
 import dev.tasuki.diagnosis.errors.KnownError;
 import dev.tasuki.diagnosis.log.LogEvent;
 import dev.tasuki.diagnosis.log.LogTemplate;
 import dev.tasuki.diagnosis.log.Slowness;
 import dev.tasuki.diagnosis.rule.Onset;
 import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.RecentChange;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -54,27 +55,19 @@ final class SlowRequests {
       return Optional.of(new LoggedHarm(told(logs, harmful.get()), source(logs, harmful.get())));
     }
     return slow.stream()
-        .filter(
-            one ->
-                logs.situation().asksAbout(logs.workload())
-                    && one.count() >= FEWEST
-                    && (isOfRequests(one) || hasBecomeSlow(one)))
+        .filter(_ -> logs.situation().asksAbout(logs.workload()))
+        .filter(one -> one.count() >= FEWEST && (isOfRequests(one) || hasBecomeSlow(one)))
         .findFirst()
         .map(one -> new LoggedHarm(Text.EMPTY, source(logs, one).reason(LoggedHarm.ISOLATED)));
   }
 
   /** Routes come first, and among them the most frequent. */
   private static Stream<LogEvent> slow(WorkloadLogs logs) {
+    ErrorTable table = logs.situation().table(logs.workload());
     return logs.events(LogEvent.Role.SLOW)
         .filter(one -> (logs.goesOn(one) && !of(one).over()) || logs.isUnresolved(one))
         .filter(one -> !HELD_OPEN.matcher(one.text()).find())
-        .filter(
-            one ->
-                logs.situation()
-                    .table(logs.workload())
-                    .find(one.text())
-                    .filter(KnownError::isEveryday)
-                    .isEmpty())
+        .filter(one -> table.find(one.text()).filter(KnownError::isEveryday).isEmpty())
         .sorted(
             Comparator.comparing((LogEvent one) -> of(one).ofRoute())
                 .thenComparingLong(LogEvent::count)
@@ -143,46 +136,37 @@ final class SlowRequests {
         .map(one -> told(source, one))
         .distinct()
         .forEach(suspect::because);
-    Optional<WorkloadRelease> release = source.releaseJustBefore(request.since());
-    List<Text> behind =
+    Optional<RecentChange> change = source.changeBefore(request.since());
+    List<RecentChange> behind =
         source.callees().stream()
-            .map(one -> one.changeJustBefore(request.since()))
-            .filter(one -> !one.isEmpty())
+            .flatMap(one -> one.changeBefore(request.since()).stream())
             .toList();
     if (request.surged()
-        && release.isPresent()
+        && change.orElse(null) instanceof RecentChange.Released own
         && behind.isEmpty()
-        && source.editJustBefore(request.since()).isEmpty()
         && parts(source, request).noneMatch(LogEvent::surged)) {
-      return suspect.blame(
-          source.situation(), source.workload(), release.get(), TemplateFields.SPEC);
+      return suspect.blame(own.situation(), own.workload(), own.release(), own.fields());
     }
     Onset onset =
-        new Onset(front.situation(), front.workload(), request.since(), told(front, request));
+        new Onset(front.situation(), front.workload(), request.since(), true, told(front, request));
     Optional<Suspect> changed = onset.blameAmong(onset.way()).filter(_ -> request.surged());
     if (changed.isPresent()) {
       return changed.get().because(inner.isPresent() ? summary : Text.EMPTY);
     }
-    suspect
-        .because(source.changeJustBefore(request.since()))
-        .because(inner.isEmpty() ? callees(source) : Text.EMPTY);
-    behind.forEach(suspect::because);
+    change.map(RecentChange::text).ifPresent(suspect::because);
+    suspect.because(inner.isEmpty() ? callees(source) : Text.EMPTY);
+    behind.forEach(one -> suspect.because(one.text()));
     return suspect.because(source.silence());
   }
 
   /** What became slow with the request, and takes about as long. */
   private static Stream<LogEvent> parts(WorkloadLogs logs, LogEvent request) {
     double whole = of(request).seconds();
+    Instant earliest = request.since().minus(LASTING.multipliedBy(4));
     return slow(logs)
-        .filter(
-            one ->
-                of(one).seconds() >= whole / 2
-                    && of(one).seconds() <= 2 * whole
-                    && 4 * one.count() >= request.count())
-        .filter(
-            one ->
-                !request.surged()
-                    || one.since().plus(LASTING.multipliedBy(4)).isAfter(request.since()));
+        .filter(one -> of(one).seconds() >= whole / 2 && of(one).seconds() <= 2 * whole)
+        .filter(one -> 4 * one.count() >= request.count())
+        .filter(one -> !request.surged() || one.since().isAfter(earliest));
   }
 
   /** Says where else the time may be spent; empty if it calls nothing. */
@@ -208,24 +192,13 @@ final class SlowRequests {
         WorkloadLogs.rounded(
             same.stream().mapToDouble(one -> of(one).seconds() * one.count()).sum() / count);
     long outOf = same.stream().mapToLong(one -> of(one).outOf()).sum();
+    Instant since = WorkloadLogs.since(same);
+    Workload workload = logs.workload();
+    Text quoted = Phrases.quoted(event.text());
     Text took =
         of(event).ofRoute()
-            ? Text.of(
-                "diagnosis.route-takes",
-                logs.workload(),
-                event.text(),
-                seconds,
-                WorkloadLogs.since(same),
-                count,
-                outOf)
-            : Text.of(
-                "diagnosis.operation-takes",
-                logs.workload(),
-                Phrases.quoted(event.text()),
-                seconds,
-                WorkloadLogs.since(same),
-                count,
-                outOf);
+            ? Text.of("diagnosis.route-takes", workload, event.text(), seconds, since, count, outOf)
+            : Text.of("diagnosis.operation-takes", workload, quoted, seconds, since, count, outOf);
     return Phrases.sentences(
         took,
         of(event)

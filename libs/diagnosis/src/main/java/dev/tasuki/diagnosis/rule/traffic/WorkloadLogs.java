@@ -1,13 +1,12 @@
 package dev.tasuki.diagnosis.rule.traffic;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
-import dev.tasuki.diagnosis.change.TemplateFields;
-import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.log.LogEvent;
 import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.ConfigEdit;
 import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.RecentChange;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
@@ -41,15 +40,16 @@ record WorkloadLogs(Situation situation, Workload workload) {
   record Logged(Pod pod, Container container, LogEvent event) {}
 
   Stream<Logged> logged(LogEvent.Role role) {
-    return workload.ready().stream()
+    return workload.ready().stream().flatMap(pod -> logged(pod, role));
+  }
+
+  private Stream<Logged> logged(Pod pod, LogEvent.Role role) {
+    return pod.containers().stream()
+        .filter(Container::running)
         .flatMap(
-            pod ->
-                pod.containers().stream()
-                    .filter(Container::running)
-                    .flatMap(
-                        container ->
-                            situation.cluster().log(pod, container, false, role).stream()
-                                .map(event -> new Logged(pod, container, event))));
+            container ->
+                situation.cluster().log(pod, container, false, role).stream()
+                    .map(event -> new Logged(pod, container, event)));
   }
 
   Stream<LogEvent> events(LogEvent.Role role) {
@@ -67,9 +67,7 @@ record WorkloadLogs(Situation situation, Workload workload) {
 
   /** The log has not gone on without it, and no fix may have ended it. */
   boolean goesOn(LogEvent event) {
-    Duration pause =
-        Duration.between(event.since(), event.at()).dividedBy(Math.max(1, event.count() - 1));
-    Instant next = event.at().plus(pause.multipliedBy(3)).plusSeconds(10);
+    Instant next = event.at().plus(event.pause().multipliedBy(3)).plusSeconds(10);
     return event.goesOn(situation.now())
         && next.isAfter(lastLine())
         && (next.isAfter(situation.now()) || !mayBeFixed(event));
@@ -95,15 +93,12 @@ record WorkloadLogs(Situation situation, Workload workload) {
   private List<LogEvent> work() {
     long fewest = Math.max(ErrorLine.TELLING, count(ordinary().toList()) / 100);
     Instant end = lastLine().minusSeconds(1);
-    return Stream.concat(
-            ordinary().filter(one -> one.count() >= fewest),
-            events(LogEvent.Role.SUMMARY)
-                .filter(
-                    one ->
-                        status(one) == 0
-                            && one.count() >= ManyFailures.FLOOD
-                            && one.at().isAfter(end)))
-        .toList();
+    Stream<LogEvent> floods =
+        events(LogEvent.Role.SUMMARY)
+            .filter(
+                one ->
+                    status(one) == 0 && one.count() >= ManyFailures.FLOOD && one.at().isAfter(end));
+    return Stream.concat(ordinary().filter(one -> one.count() >= fewest), floods).toList();
   }
 
   /** A rare line, such as a heartbeat, does not show that the work goes on. A request does. */
@@ -118,13 +113,12 @@ record WorkloadLogs(Situation situation, Workload workload) {
   boolean hasFallenSilent() {
     Instant last = lastWork();
     List<LogEvent> work = work();
-    return count(work) >= MISSED
-        && !situation.within(
-            Duration.between(since(work), last)
-                .multipliedBy(MISSED)
-                .dividedBy(count(work))
-                .plusSeconds(20),
-            last);
+    if (count(work) < MISSED) {
+      return false;
+    }
+    Duration usual =
+        Duration.between(since(work), last).multipliedBy(MISSED).dividedBy(count(work));
+    return !situation.within(usual.plusSeconds(20), last);
   }
 
   /** Whether a pod became Ready, or settings were edited, around its end or later. */
@@ -149,10 +143,7 @@ record WorkloadLogs(Situation situation, Workload workload) {
   }
 
   List<WorkloadLogs> callees() {
-    return situation.calls(workload).stream()
-        .flatMap(call -> situation.backends(call).stream())
-        .filter(one -> !one.equals(workload))
-        .distinct()
+    return situation.callees(workload).stream()
         .map(one -> new WorkloadLogs(situation, one))
         .toList();
   }
@@ -167,30 +158,13 @@ record WorkloadLogs(Situation situation, Workload workload) {
     return seen.size();
   }
 
-  Optional<WorkloadRelease> releaseJustBefore(Instant onset) {
-    return WorkloadRelease.of(situation.cluster(), workload)
-        .filter(one -> one.touches(TemplateFields.SPEC) && isJustBefore(one.at(), onset));
-  }
-
-  Optional<ConfigEdit> editJustBefore(Instant onset) {
-    return ConfigEdit.of(situation, workload)
-        .filter(one -> isJustBefore(one.at(), onset))
-        .findFirst();
+  Optional<RecentChange> changeBefore(Instant onset) {
+    return RecentChange.before(situation, workload, onset, TAKES_EFFECT).findFirst();
   }
 
   /** Empty if there was none. */
-  Text changeJustBefore(Instant onset) {
-    return editJustBefore(onset)
-        .map(edit -> Phrases.changed(situation, edit.change()))
-        .or(
-            () ->
-                releaseJustBefore(onset)
-                    .map(one -> Phrases.released(situation, workload, one, TemplateFields.SPEC)))
-        .orElse(Text.EMPTY);
-  }
-
-  static boolean isJustBefore(Instant change, Instant onset) {
-    return !change.isAfter(onset) && change.plus(TAKES_EFFECT).isAfter(onset);
+  Text describeChangeBefore(Instant onset) {
+    return changeBefore(onset).map(RecentChange::text).orElse(Text.EMPTY);
   }
 
   /** Says why failures that have stopped still count; empty if the log goes on. */

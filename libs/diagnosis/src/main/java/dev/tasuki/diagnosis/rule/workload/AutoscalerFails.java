@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
-import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.ClusterRule;
@@ -17,6 +16,7 @@ import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Container;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,25 +32,17 @@ public final class AutoscalerFails implements ClusterRule {
             workload ->
                 situation
                     .cluster()
-                    .all("HorizontalPodAutoscaler", workload.namespace())
-                    .filter(
-                        scaler ->
-                            workload
-                                .resource()
-                                .id()
-                                .equals(
-                                    scaler.text("/spec/scaleTargetRef/kind")
-                                        + "/"
-                                        + scaler.text("/spec/scaleTargetRef/name")))
+                    .autoscalers(workload)
                     .filter(_ -> workload.desired() > 0)
                     .flatMap(scaler -> check(situation, workload, scaler).stream())
                     .map(suspect -> suspect.in(workload)));
   }
 
   private static Optional<Suspect> check(Situation situation, Workload workload, ApiObject scaler) {
+    long fewest = scaler.at("/spec/minReplicas").asLong(1);
+    long most = scaler.number("/spec/maxReplicas");
     // Somebody wants exactly so many pods, whatever the metrics say.
-    if (workload.intends("pinned")
-        || scaler.at("/spec/minReplicas").asLong(1) == scaler.number("/spec/maxReplicas")) {
+    if (workload.intends("pinned") || fewest == most) {
       return Optional.empty();
     }
     boolean full =
@@ -61,7 +53,9 @@ public final class AutoscalerFails implements ClusterRule {
     boolean resting =
         scaler.condition("ScalingActive", "True").isPresent()
             && !full
-            && scaler.number("/status/desiredReplicas") <= scaler.at("/spec/minReplicas").asLong(1);
+            && scaler.number("/status/desiredReplicas") <= fewest;
+    Instant targetsSet =
+        Writes.edit(scaler, "spec.metrics").map(Change::at).orElse(scaler.created());
     List<JsonNode> metrics = scaler.list("/spec/metrics");
     for (int i = 0; i < metrics.size(); i++) {
       String resource = metrics.get(i).at("/resource/name").asText();
@@ -73,54 +67,32 @@ public final class AutoscalerFails implements ClusterRule {
               .filter(one -> !one.init() && !one.spec().at("/resources/requests").has(resource))
               .findFirst();
       if (percent > 0 && bare.isPresent()) {
+        Text summary =
+            Text.of("diagnosis.scaler-request", scaler, resource, bare.get().name(), workload);
         Suspect suspect =
-            new Suspect(
-                    CauseKind.AUTOSCALER,
-                    scaler,
-                    Text.of(
-                        "diagnosis.scaler-request", scaler, resource, bare.get().name(), workload))
+            new Suspect(CauseKind.AUTOSCALER, scaler, summary)
                 .advise(Text.of("diagnosis.scaler-request-advice"));
-        return Optional.of(
-            WorkloadRelease.of(situation.cluster(), workload)
-                .filter(release -> situation.recent(release.at()) && release.touches(REQUESTS))
-                .map(release -> suspect.blame(situation, workload, release, REQUESTS))
-                .orElse(suspect));
+        situation
+            .recentRelease(workload, REQUESTS)
+            .ifPresent(release -> suspect.blame(situation, workload, release, REQUESTS));
+        return Optional.of(suspect);
       }
       if (percent > 0
           && percent <= LOW_PERCENT
           && !resting
-          && (full
-              || situation.recent(
-                  Writes.edit(scaler, "spec.metrics").map(Change::at).orElse(scaler.created())))) {
+          && (full || situation.recent(targetsSet))) {
+        Text summary = Text.of("diagnosis.scaler-low", scaler, percent, resource, workload, most);
+        String target = "/spec/metrics/" + i + "/resource/target/averageUtilization";
         return Optional.of(
-            new Suspect(
-                    CauseKind.AUTOSCALER,
-                    scaler,
-                    Text.of(
-                        "diagnosis.scaler-low",
-                        scaler,
-                        percent,
-                        resource,
-                        workload,
-                        scaler.number("/spec/maxReplicas")))
+            new Suspect(CauseKind.AUTOSCALER, scaler, summary)
                 .because(Phrases.written(situation, scaler))
-                .fix(
-                    ProposedFix.restore(
-                        scaler,
-                        "/spec/metrics/" + i + "/resource/target/averageUtilization",
-                        IntNode.valueOf(70))));
+                .fix(ProposedFix.restore(scaler, target, IntNode.valueOf(70))));
       }
     }
     if (full) {
+      Text summary = Text.of("diagnosis.scaler-full", scaler, most, workload);
       Suspect suspect =
-          new Suspect(
-                  CauseKind.AUTOSCALER_AT_MAXIMUM,
-                  scaler,
-                  Text.of(
-                      "diagnosis.scaler-full",
-                      scaler,
-                      scaler.number("/spec/maxReplicas"),
-                      workload))
+          new Suspect(CauseKind.AUTOSCALER_AT_MAXIMUM, scaler, summary)
               .because(Phrases.edited(situation, scaler, "spec"));
       if (!situation.failing(workload).isEmpty()) {
         return Optional.of(suspect.advise(Text.of("diagnosis.scaler-full-failing")));
@@ -132,16 +104,11 @@ public final class AutoscalerFails implements ClusterRule {
         .condition("AbleToScale", "False")
         .or(() -> scaler.condition("ScalingActive", "False"))
         .filter(_ -> !workload.lacksPods())
+        .map(condition -> Phrases.quoted(condition.path("message").asText()))
+        .map(said -> Text.of("diagnosis.scaler-inactive", scaler, workload, said))
         .map(
-            condition ->
-                new Suspect(
-                        CauseKind.AUTOSCALER,
-                        scaler,
-                        Text.of(
-                            "diagnosis.scaler-inactive",
-                            scaler,
-                            workload,
-                            Phrases.quoted(condition.path("message").asText())))
+            summary ->
+                new Suspect(CauseKind.AUTOSCALER, scaler, summary)
                     .because(Phrases.written(situation, scaler))
                     .advise(Text.of("diagnosis.scaler-inactive-advice")));
   }

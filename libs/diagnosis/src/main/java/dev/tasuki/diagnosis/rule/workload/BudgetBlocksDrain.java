@@ -48,22 +48,19 @@ public final class BudgetBlocksDrain implements ClusterRule {
     return workload.ready().stream()
         .filter(pod -> cordoned(situation.cluster(), pod))
         .findFirst()
-        .map(
-            pod ->
-                new Suspect(
-                        CauseKind.DISRUPTION_BUDGET,
-                        budget,
-                        Text.of(
-                            "diagnosis.budget",
-                            budget,
-                            budget.number("/status/desiredHealthy"),
-                            budget.number("/status/expectedPods"),
-                            pod,
-                            pod.node()))
-                    .in(workload)
-                    .at(pod.name(), "")
-                    .because(Phrases.written(situation, budget))
-                    .advise(Text.of("diagnosis.budget-advice", workload)));
+        .map(pod -> suspect(situation, workload, budget, pod));
+  }
+
+  private static Suspect suspect(
+      Situation situation, Workload workload, ApiObject budget, Pod pod) {
+    long required = budget.number("/status/desiredHealthy");
+    long expected = budget.number("/status/expectedPods");
+    Text summary = Text.of("diagnosis.budget", budget, required, expected, pod, pod.node());
+    return new Suspect(CauseKind.DISRUPTION_BUDGET, budget, summary)
+        .in(workload)
+        .at(pod.name(), "")
+        .because(Phrases.written(situation, budget))
+        .advise(Text.of("diagnosis.budget-advice", workload));
   }
 
   private static boolean cordoned(Cluster cluster, Pod pod) {

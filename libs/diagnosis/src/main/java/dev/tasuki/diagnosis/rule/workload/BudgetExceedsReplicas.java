@@ -18,12 +18,11 @@ import java.util.stream.Stream;
 public final class BudgetExceedsReplicas implements ClusterRule {
   @Override
   public Stream<Suspect> check(Situation situation) {
-    String asked = situation.cluster().snapshot().asked().of();
     // It fails no request, so it is no cause of another object's failure.
     return situation
         .cluster()
-        .all("PodDisruptionBudget", situation.cluster().snapshot().asked().namespace())
-        .filter(budget -> budget.id().equals(asked))
+        .all("PodDisruptionBudget", situation.namespace())
+        .filter(situation::names)
         .flatMap(budget -> check(situation, budget).stream());
   }
 
@@ -61,14 +60,7 @@ public final class BudgetExceedsReplicas implements ClusterRule {
             .because(Phrases.scaled(situation, workload));
     boolean autoscaled =
         !situation.cluster().hasAll("HorizontalPodAutoscaler", workload.namespace())
-            || situation
-                .cluster()
-                .all("HorizontalPodAutoscaler", workload.namespace())
-                .anyMatch(
-                    scaler ->
-                        scaler
-                            .text("/spec/scaleTargetRef/name")
-                            .equals(workload.resource().name()));
+            || situation.cluster().autoscalersByName(workload).findAny().isPresent();
     boolean appliedTooFew =
         Writes.earlier(workload.resource(), "/spec/replicas")
             .filter(one -> one.asLong() < required)

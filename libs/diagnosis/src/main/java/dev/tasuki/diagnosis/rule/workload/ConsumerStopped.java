@@ -31,10 +31,7 @@ public final class ConsumerStopped implements ClusterRule {
   @Override
   public Stream<Suspect> check(Situation situation) {
     return situation.workloads().stream()
-        .filter(
-            one ->
-                one.namespace().equals(situation.namespace())
-                    && one.resource().at("/spec/replicas").asLong(1) == 0)
+        .filter(one -> one.namespace().equals(situation.namespace()) && one.isScaledToZero())
         .filter(one -> isOfInterest(situation, one) && isAConsumer(situation, one))
         .flatMap(one -> check(situation, one).stream());
   }
@@ -50,21 +47,19 @@ public final class ConsumerStopped implements ClusterRule {
   /** It takes no requests, and has settings that can name a source of work. */
   private static boolean isAConsumer(Situation situation, Workload workload) {
     boolean serves =
-        situation.services().of(workload).stream()
-            .anyMatch(
-                service ->
-                    service.list("/spec/ports").stream()
-                        .anyMatch(
-                            port ->
-                                !MONITORING
-                                    .matcher(service.name() + " " + port.path("name").asText())
-                                    .matches()));
+        situation.services().of(workload).stream().anyMatch(ConsumerStopped::takesRequests);
     return !serves
         && (situation.asksAbout(workload)
             || !situation.calls(workload).isEmpty()
             || !PodSetting.sources(workload).isEmpty()
             || workload.containers().stream().anyMatch(one -> one.has("env"))
             || namesAService(situation, workload));
+  }
+
+  private static boolean takesRequests(ApiObject service) {
+    return service.list("/spec/ports").stream()
+        .map(port -> service.name() + " " + port.path("name").asText())
+        .anyMatch(MONITORING.asMatchPredicate().negate());
   }
 
   private static boolean namesAService(Situation situation, Workload workload) {

@@ -34,14 +34,7 @@ public final class ControllerFails implements ClusterRule {
     }
     return controllers
         .in(situation.namespace())
-        .flatMap(
-            one -> {
-              List<Workload> workloads = controlled.getOrDefault(one, List.of());
-              return (workloads.isEmpty()
-                      ? withoutWorkload(situation, one)
-                      : check(situation, one, workloads))
-                  .stream();
-            });
+        .flatMap(one -> check(situation, one, controlled.getOrDefault(one, List.of())).stream());
   }
 
   /** What it says is wrong, as a sentence. */
@@ -55,6 +48,9 @@ public final class ControllerFails implements ClusterRule {
 
   private static Optional<Suspect> check(
       Situation situation, CustomResource controller, List<Workload> workloads) {
+    if (workloads.isEmpty()) {
+      return withoutWorkload(situation, controller);
+    }
     // A controller only repeats that pods fail, and the pods say why.
     if (workloads.stream().anyMatch(one -> !situation.failing(one).isEmpty())) {
       return Optional.empty();
@@ -105,7 +101,7 @@ public final class ControllerFails implements ClusterRule {
   }
 
   private static boolean areAtZero(List<Workload> workloads) {
-    return workloads.stream().allMatch(one -> one.resource().at("/spec/replicas").asLong(1) == 0);
+    return workloads.stream().allMatch(Workload::isScaledToZero);
   }
 
   /** A pause is somebody's decision, so it answers only the question why this workload is idle. */
@@ -114,21 +110,16 @@ public final class ControllerFails implements ClusterRule {
     if (!controller.isAutoscaler()
         || workload.desired() > 0
         || workload.intends("idle")
-        || !situation.asksAbout(workload)) {
+        || !situation.asksAbout(workload)
+        || controller.resource().condition("Paused", "True").isEmpty()) {
       return Optional.empty();
     }
-    return controller
-        .resource()
-        .condition("Paused", "True")
-        .map(
-            _ ->
-                new Suspect(
-                        CauseKind.AUTOSCALER,
-                        controller.resource(),
-                        Text.of("diagnosis.scaler-paused", controller, workload))
-                    .reason("paused")
-                    .in(workload)
-                    .advise(Text.of("diagnosis.scaler-paused-advice", controller)));
+    Text summary = Text.of("diagnosis.scaler-paused", controller, workload);
+    return Optional.of(
+        new Suspect(CauseKind.AUTOSCALER, controller.resource(), summary)
+            .reason("paused")
+            .in(workload)
+            .advise(Text.of("diagnosis.scaler-paused-advice", controller)));
   }
 
   /** The workload that it refers to does not exist. */
@@ -143,12 +134,9 @@ public final class ControllerFails implements ClusterRule {
       if (wanted
           && situation.cluster().lacks(parts[0], situation.namespace(), parts[1])
           && lasting(situation, controller).isPresent()) {
+        Text summary = Text.of("diagnosis.reference-missing", controller, target);
         return Optional.of(
-            suspect(
-                    situation,
-                    controller,
-                    Text.of("diagnosis.reference-missing", controller, target))
-                .because(report(controller).orElseThrow()));
+            suspect(situation, controller, summary).because(report(controller).orElseThrow()));
       }
     }
     return Optional.empty();

@@ -30,13 +30,11 @@ public final class CronJobStalls implements ClusterRule {
 
   @Override
   public Stream<Suspect> check(Situation situation) {
-    String asked = situation.cluster().snapshot().asked().of();
     return situation
         .cluster()
         .all("CronJob", situation.namespace())
-        .filter(
-            one ->
-                (asked.isEmpty() || asked.equals(one.id())) && !one.at("/spec/suspend").asBoolean())
+        .filter(one -> situation.isOfWholeNamespace() || situation.names(one))
+        .filter(one -> !one.at("/spec/suspend").asBoolean())
         .flatMap(one -> check(situation, one).stream());
   }
 

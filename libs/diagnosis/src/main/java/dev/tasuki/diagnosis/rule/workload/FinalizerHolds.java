@@ -47,20 +47,12 @@ public final class FinalizerHolds implements ClusterRule {
         || situation.within(own ? Duration.ofMinutes(10) : Duration.ofSeconds(2), deleted)) {
       return Optional.empty();
     }
-    Suspect suspect =
-        new Suspect(
-                CauseKind.FINALIZER,
-                object,
-                Text.of(
-                    "diagnosis.finalizer",
-                    object,
-                    situation.age(deleted),
-                    Phrases.some(finalizers)))
+    Text summary =
+        Text.of("diagnosis.finalizer", object, situation.age(deleted), Phrases.some(finalizers));
+    return Optional.of(
+        new Suspect(CauseKind.FINALIZER, object, summary)
             .because(Text.of("diagnosis.finalizer-why"))
             .advise(
-                own
-                    ? Text.of("diagnosis.finalizer-advice")
-                    : Text.of("diagnosis.finalizer-controller"));
-    return Optional.of(suspect);
+                Text.of(own ? "diagnosis.finalizer-advice" : "diagnosis.finalizer-controller")));
   }
 }

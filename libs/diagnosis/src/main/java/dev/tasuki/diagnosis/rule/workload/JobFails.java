@@ -45,43 +45,32 @@ public final class JobFails implements WorkloadRule {
             .map(condition -> failed(situation, job, condition))
             .orElseGet(() -> open(situation, job))
             .in(job);
-    last.ifPresentOrElse(
-        failure ->
-            suspect
-                .at(failure.pod().name(), failure.container().name())
-                .because(
-                    failure.container().end().isPresent()
-                        ? Text.of(
-                            "diagnosis.job-exit", failure.container().name(), failure.exitCode())
-                        : Text.EMPTY)
-                .because(failure.log()),
-        () ->
-            suspect.because(
-                failed.isPresent() && situation.cluster().hasAll("Pod", job.namespace())
-                    ? Text.of("diagnosis.job-pods-gone")
-                    : Text.EMPTY));
+    if (last.isPresent()) {
+      Failure failure = last.get();
+      String container = failure.container().name();
+      if (failure.container().end().isPresent()) {
+        suspect.because(Text.of("diagnosis.job-exit", container, failure.exitCode()));
+      }
+      suspect.at(failure.pod().name(), container).because(failure.log());
+    } else if (failed.isPresent() && situation.cluster().hasAll("Pod", job.namespace())) {
+      suspect.because(Text.of("diagnosis.job-pods-gone"));
+    }
     return Optional.of(suspect);
   }
 
   private static Suspect failed(Situation situation, Workload job, JsonNode condition) {
     String reason = condition.path("reason").asText();
+    ApiObject object = job.resource();
+    boolean late = reason.equals("DeadlineExceeded");
+    Text summary =
+        late
+            ? Text.of("diagnosis.job-deadline", job, object.number("/spec/activeDeadlineSeconds"))
+            : Text.of("diagnosis.job-failed", job, reason);
     Suspect suspect =
-        reason.equals("DeadlineExceeded")
-            ? new Suspect(
-                CauseKind.JOB_DEADLINE,
-                job.resource(),
-                Text.of(
-                    "diagnosis.job-deadline",
-                    job,
-                    job.resource().number("/spec/activeDeadlineSeconds")))
-            : new Suspect(
-                CauseKind.JOB_FAILED, job.resource(), Text.of("diagnosis.job-failed", job, reason));
+        new Suspect(late ? CauseKind.JOB_DEADLINE : CauseKind.JOB_FAILED, object, summary);
     // A copy would have the same deadline, and batch-rerun runs none of its own Jobs again.
-    boolean canBeCopied =
-        job.resource().owner().isEmpty()
-            && !reason.equals("DeadlineExceeded")
-            && !job.resource().name().endsWith("-rerun");
-    if (!canBeCopied && !job.resource().owner().startsWith("CronJob/")) {
+    boolean canBeCopied = object.owner().isEmpty() && !late && !object.name().endsWith("-rerun");
+    if (!canBeCopied && !object.owner().startsWith("CronJob/")) {
       return suspect.advise(Text.of("diagnosis.job-recreate"));
     }
     return suspect.fix(

@@ -94,10 +94,8 @@ record RepeatedFailure(Situation situation, Workload job, JsonNode condition) {
             .filter(other -> other.created().isAfter(job.resource().created()))
             .filter(
                 other ->
-                    other
-                        .condition("Complete", "True")
-                        .or(() -> other.condition("Failed", "True"))
-                        .isPresent())
+                    other.condition("Complete", "True").isPresent()
+                        || other.condition("Failed", "True").isPresent())
             .max(Comparator.comparing(ApiObject::created));
     if (later.isPresent()) {
       return later.get().condition("Complete", "True").isPresent();

@@ -18,19 +18,13 @@ public final class RolloutPaused implements WorkloadRule {
   @Override
   public Optional<Suspect> check(Situation situation, Workload workload) {
     ApiObject object = workload.resource();
-    if (!object.at("/spec/paused").asBoolean()
-        || object.number("/status/updatedReplicas") >= workload.desired()) {
+    long updated = object.number("/status/updatedReplicas");
+    if (!object.at("/spec/paused").asBoolean() || updated >= workload.desired()) {
       return Optional.empty();
     }
+    Text summary = Text.of("diagnosis.paused", workload, updated, workload.desired());
     Suspect suspect =
-        new Suspect(
-                CauseKind.ROLLOUT_PAUSED,
-                object,
-                Text.of(
-                    "diagnosis.paused",
-                    workload,
-                    object.number("/status/updatedReplicas"),
-                    workload.desired()))
+        new Suspect(CauseKind.ROLLOUT_PAUSED, object, summary)
             .in(workload)
             .because(Phrases.edited(situation, object, "spec.paused"));
     String run = object.annotation(Rollout.PAUSED_BY).split(" ", 2)[0];

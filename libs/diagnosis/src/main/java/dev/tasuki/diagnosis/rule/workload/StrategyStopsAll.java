@@ -2,6 +2,7 @@ package dev.tasuki.diagnosis.rule.workload;
 
 import static dev.tasuki.diagnosis.change.TemplateFields.ANY;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.ClusterRule;
@@ -10,6 +11,7 @@ import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -25,25 +27,18 @@ public final class StrategyStopsAll implements ClusterRule {
         .filter(one -> one.lacksPods() && one.available() == 0 && stopsAll(one))
         .filter(
             one -> Failure.of(situation, one).flatMap(failure -> failure.release(ANY)).isPresent())
-        .map(
-            one ->
-                new Suspect(
-                        CauseKind.ROLLOUT_STRATEGY,
-                        one.resource(),
-                        Text.of(
-                            "diagnosis.strategy",
-                            one,
-                            one.resource().text(FIELD + "/maxUnavailable")))
-                    .in(one)
-                    .because(Phrases.edited(situation, one.resource(), "spec.strategy"))
-                    .fix(
-                        ProposedFix.restore(
-                            one.resource(),
-                            FIELD,
-                            Json.mapper()
-                                .createObjectNode()
-                                .put("maxSurge", "25%")
-                                .put("maxUnavailable", "25%"))));
+        .map(one -> suspect(situation, one));
+  }
+
+  private static Suspect suspect(Situation situation, Workload workload) {
+    ApiObject object = workload.resource();
+    Text summary = Text.of("diagnosis.strategy", workload, object.text(FIELD + "/maxUnavailable"));
+    JsonNode defaults =
+        Json.mapper().createObjectNode().put("maxSurge", "25%").put("maxUnavailable", "25%");
+    return new Suspect(CauseKind.ROLLOUT_STRATEGY, object, summary)
+        .in(workload)
+        .because(Phrases.edited(situation, object, "spec.strategy"))
+        .fix(ProposedFix.restore(object, FIELD, defaults));
   }
 
   private static boolean stopsAll(Workload workload) {

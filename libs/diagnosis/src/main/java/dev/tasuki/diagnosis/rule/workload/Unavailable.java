@@ -7,21 +7,14 @@ import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.rule.WorkloadRule;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
-import java.time.Duration;
 import java.util.Optional;
 
 /** Pods are missing or not Ready, and no other rule knows why. This is never an all-clear. */
 public final class Unavailable implements WorkloadRule {
   @Override
   public Optional<Suspect> check(Situation situation, Workload workload) {
-    Optional<Failure> failure =
-        Failure.of(situation, workload)
-            .filter(
-                one ->
-                    !situation.within(Duration.ofMinutes(2), one.pod().resource().created())
-                        || workload.lacksPods()
-                        || situation.asksAbout(workload));
-    if (workload.isJob() || (!workload.lacksPods() && failure.isEmpty())) {
+    Optional<Failure> failure = Failure.of(situation, workload);
+    if (workload.isJob() || (!situation.isShortOfPods(workload) && failure.isEmpty())) {
       return Optional.empty();
     }
     Suspect suspect =

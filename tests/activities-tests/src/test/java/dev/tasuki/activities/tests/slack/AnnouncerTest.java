@@ -186,6 +186,7 @@ class AnnouncerTest {
               "35 % of requests",
               "*Cause:* api crashes",
               "log line 3",
+              "*Basis:* It began with the failures.",
               "Roll api back")
           .contains(RunButtons.FIX)
           .doesNotContain(

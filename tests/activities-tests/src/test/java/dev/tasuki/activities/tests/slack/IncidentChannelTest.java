@@ -247,7 +247,17 @@ class IncidentChannelTest {
     Text summary = Text.translated("web crashes <!channel>", "");
     RunFinding.FoundFault fault =
         new RunFinding.FoundFault(
-            "crash", "shop", "Deployment/web", "", "", summary, List.of(), summary, "", "");
+            "crash",
+            "shop",
+            "Deployment/web",
+            "",
+            "",
+            summary,
+            List.of(),
+            Optional.empty(),
+            summary,
+            "",
+            "");
     RunFinding finding =
         new RunFinding(
             Instant.EPOCH,

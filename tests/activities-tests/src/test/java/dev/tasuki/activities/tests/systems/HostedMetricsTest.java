@@ -185,7 +185,8 @@ final class HostedMetricsTest {
                 "main",
                 0,
                 List.of(1000L),
-                List.of(0.25)));
+                List.of(0.25),
+                Map.of()));
     assertThat(on.played.requests()).hasSize(1);
     assertThat(URLDecoder.decode(on.played.requests().getLast().query(), UTF_8))
         .contains(

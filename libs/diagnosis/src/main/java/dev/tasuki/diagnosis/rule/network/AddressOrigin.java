@@ -25,28 +25,22 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Says where a caller has a wrong address from, and how to put it right. */
-final class Addresses {
-  private Addresses() {}
-
-  /** The caller's recent release, if that changed where the address comes from. */
-  static Optional<WorkloadRelease> release(Situation situation, Workload caller, Call call) {
-    return WorkloadRelease.of(situation.cluster(), caller)
-        .filter(
-            release ->
-                (situation.recent(release.at()) || release.previousServes())
-                    && release.touches(fields(call)));
+record AddressOrigin(Situation situation, Workload caller, Call call) {
+  /** A recent release of the caller has changed where the address comes from. */
+  boolean wasReleased() {
+    return situation.recentRelease(caller, fields()).isPresent();
   }
 
-  private static TemplateFields fields(Call call) {
+  private TemplateFields fields() {
     List<PodSetting> settings =
         Stream.concat(call.setting().stream(), call.portSetting().stream()).toList();
     if (settings.isEmpty()) {
       return anyOf(ENVIRONMENT, COMMAND);
     }
-    return anyOf(settings.stream().map(Addresses::fields).toArray(TemplateFields[]::new));
+    return anyOf(settings.stream().map(AddressOrigin::fieldsOf).toArray(TemplateFields[]::new));
   }
 
-  private static TemplateFields fields(PodSetting setting) {
+  private static TemplateFields fieldsOf(PodSetting setting) {
     if (setting.isCommand()) {
       return COMMAND;
     }
@@ -62,48 +56,40 @@ final class Addresses {
    * @param wrong the setting that has the wrong part
    * @param corrected makes a suggestion of its value
    */
-  static Suspect suspect(
-      Situation situation,
-      Workload caller,
-      Call call,
-      Text summary,
-      Optional<PodSetting> wrong,
-      UnaryOperator<String> corrected) {
+  Suspect suspect(Text summary, Optional<PodSetting> wrong, UnaryOperator<String> corrected) {
     Optional<ApiObject> source =
         wrong.flatMap(setting -> situation.cluster().find(caller.namespace(), setting.source()));
-    Optional<WorkloadRelease> release = release(situation, caller, call);
+    Optional<WorkloadRelease> release = situation.recentRelease(caller, fields());
+    ApiObject object = source.filter(_ -> release.isEmpty()).orElse(caller.resource());
     Suspect suspect =
-        new Suspect(
-                CauseKind.WRONG_ADDRESS,
-                source.filter(_ -> release.isEmpty()).orElse(caller.resource()),
-                summary)
+        new Suspect(CauseKind.WRONG_ADDRESS, object, summary)
             .in(caller)
-            .because(wrong.map(setting -> origin(caller, setting)).orElse(Text.EMPTY))
+            .because(wrong.map(this::origin).orElse(Text.EMPTY))
             .advise(Text.of("diagnosis.address-advice", caller));
     if (release.isPresent()) {
-      return suspect.blame(situation, caller, release.get(), fields(call));
+      return suspect.blame(situation, caller, release.get(), fields());
     }
-    source.ifPresent(
-        map -> {
-          String pointer = "/data" + ApiFields.step(wrong.orElseThrow().key());
-          String value = corrected.apply(map.text(pointer));
-          Writes.dataEdit(situation.cluster(), map)
-              .filter(edit -> situation.recent(edit.at()))
-              .ifPresent(edit -> suspect.because(Phrases.changed(situation, edit)));
-          if (!value.equals(map.text(pointer)) || Writes.earlier(map, pointer).isPresent()) {
-            suspect.fix(
-                ProposedFix.restore(map, pointer, TextNode.valueOf(value)).thenRestart(caller));
-          }
-        });
+    if (source.isEmpty()) {
+      return suspect;
+    }
+    String pointer = "/data" + ApiFields.step(wrong.orElseThrow().key());
+    String value = corrected.apply(object.text(pointer));
+    Writes.dataEdit(situation.cluster(), object)
+        .filter(edit -> situation.recent(edit.at()))
+        .ifPresent(edit -> suspect.because(Phrases.changed(situation, edit)));
+    if (!value.equals(object.text(pointer)) || Writes.earlier(object, pointer).isPresent()) {
+      suspect.fix(
+          ProposedFix.restore(object, pointer, TextNode.valueOf(value)).thenRestart(caller));
+    }
     return suspect;
   }
 
-  private static Text origin(Workload caller, PodSetting setting) {
+  private Text origin(PodSetting setting) {
     long times =
         caller.containers().stream()
             .filter(one -> one.path("name").asText().equals(setting.container()))
-            .flatMap(one -> ApiFields.list(one.path("env")).stream())
-            .filter(one -> one.path("name").asText().equals(setting.name()))
+            .flatMap(one -> ApiFields.names(one.path("env")).stream())
+            .filter(setting.name()::equals)
             .count();
     return times > 1
         ? Text.of("diagnosis.shadowed", setting.name())
