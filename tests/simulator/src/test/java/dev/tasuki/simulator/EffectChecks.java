@@ -99,19 +99,7 @@ final class EffectChecks implements Scene.Observer {
                 it -> it.request.site() == request.site() || !exemptions.mayMeetOtherSettings(it))
             .filter(it -> !exemptions.isForgottenManualWork(it) && !exemptions.isOutOfSight(it))
             .count();
-    int allowed =
-        change
-            .map(
-                it ->
-                    temporal.tries.getOrDefault(List.of(it, request.host()), Set.of()).size()
-                        + (int)
-                            scene
-                                .targets
-                                .of(it)
-                                .filter(one -> one.request.byHand())
-                                .skip(1)
-                                .count())
-            .orElse(1);
+    long allowed = change.map(it -> temporal.tries.count(it, request.host())).orElse(1L);
     Invariant.ONCE.require(
         before < Math.max(1, allowed),
         scene.plan.isCleanup(effect.step())

@@ -60,6 +60,8 @@ final class KeptStoriesTest {
           retried-rollback-loop | charge a on, refund a a, refund a b, refund a c
           undo-after-another-host | drain a on, drain b on, undrain b off, undrain a off
           undo-of-failed-script | raise a on, raise a on, lower a r2, lower a r1
+          undo-of-tries-by-hand | raise a on, raise a by hand, raise a by hand, \
+          report a on, lower a r3, report a on, lower a r2, report a on, lower a r1
           script-after-lost-history | send a on, close a on
           dead-host | restart a on, restart c on
           list-too-long | ''

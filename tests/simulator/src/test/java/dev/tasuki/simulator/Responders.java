@@ -229,6 +229,9 @@ final class Responders {
             scene.now(),
             hold.prepare(command, chosen.map(Choices.Choice::degree).orElse(1)),
             way == WayOn.DONE ? "TICKET-1" : "");
+    if (way == WayOn.DONE && scene.engine instanceof SimulatedTemporal temporal) {
+      temporal.markedAsDone(step, held);
+    }
     List<HeldStep> before = way == WayOn.RETRY_FAILED ? holds(run) : List.of();
     if (send(order)) {
       if (way == WayOn.RETRY_FAILED) {

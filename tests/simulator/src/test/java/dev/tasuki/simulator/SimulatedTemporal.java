@@ -11,6 +11,7 @@ import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.testrunner.simulation.SimulatedClock;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.run.ChildRuns;
 import dev.tasuki.workflows.run.Lineages;
 import dev.tasuki.workflows.run.RunInput;
@@ -42,8 +43,7 @@ final class SimulatedTemporal implements Engine {
   /** When a run was reset, or history was lost. */
   final List<Instant> setBacks = new ArrayList<>();
 
-  /** For each step and host, the tokens of the calls that the run has made. */
-  final Map<List<Object>, Set<Integer>> tries = new HashMap<>();
+  final ChangeTries tries = new ChangeTries();
 
   /** The runs that show that they wait for a lock. */
   final Set<String> atLocks = new HashSet<>();
@@ -161,13 +161,14 @@ final class SimulatedTemporal implements Engine {
       if (begun.add(List.of(step, call.group(), order.kind(), scene.disturbedUntil))) {
         advanced = scene.now();
       }
-      tries
-          .computeIfAbsent(
-              List.of(
-                  step, call.input().getOrDefault("host", call.input().getOrDefault("text", ""))),
-              _ -> new HashSet<>())
-          .add(call.group());
+      tries.add(step, call.input(), call.group());
     }
+  }
+
+  /** A try that is held at a guard or a lock has made no call, but can be marked as done. */
+  void markedAsDone(StepId step, HeldStep held) {
+    StepMemory memory = latest(step.run()).interpreter().memory().steps.get(step.path());
+    tries.add(step, held.input(), Objects.requireNonNull(memory).calls.group());
   }
 
   void shown(Engine.Questions asked) {
