@@ -1,3 +1,4 @@
+# Two of three tries never pass the guard, and are done by hand. Each of the three is undone once.
 files:
   first:
     steps:

@@ -99,13 +99,26 @@ final class EffectChecks implements Scene.Observer {
                 it -> it.request.site() == request.site() || !exemptions.mayMeetOtherSettings(it))
             .filter(it -> !exemptions.isForgottenManualWork(it) && !exemptions.isOutOfSight(it))
             .count();
-    long allowed = change.map(it -> temporal.tries.count(it, request.host())).orElse(1L);
+    long allowed = change.map(it -> triesThatFit(it, request)).orElse(1L);
     Invariant.ONCE.require(
         before < Math.max(1, allowed),
         scene.plan.isCleanup(effect.step())
             ? "a cleanup happened twice"
             : "a change happened twice",
         effect);
+  }
+
+  /** An undo that names a receipt does not belong to the tries that had another effect. */
+  private long triesThatFit(StepId change, Effect.Request undo) {
+    List<String> receipts =
+        scene
+            .targets
+            .of(change)
+            .filter(it -> it.request.host().equals(undo.host()))
+            .map(it -> it.receipt)
+            .toList();
+    int others = receipts.contains(undo.value()) ? receipts.size() - 1 : 0;
+    return temporal.tries.count(change, undo.host()) - others;
   }
 
   private void checkLocks(Effect effect) {
