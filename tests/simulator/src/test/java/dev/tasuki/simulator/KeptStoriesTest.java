@@ -6,7 +6,9 @@ import dev.tasuki.workflows.interpreter.state.RuleChange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -92,6 +94,24 @@ final class KeptStoriesTest {
   void aRunOfTheLastReleaseIsProtectedOrRefusesTheCommand(String name, String line)
       throws IOException {
     assertThat(assertHolds(name, RULES_OF_0_5_0).report()).contains(line);
+  }
+
+  /** The failed {@code finally} is held again, and can then be retried, only if it is not done. */
+  @ParameterizedTest
+  @CsvSource({"skip, true", "confirm, false"})
+  void anEndedFinallyThatMayStillRunTakesEitherAnswer(String answer, boolean heldAgain)
+      throws IOException {
+    Story story = Story.read(FOLDER.resolve("failed-finally-cannot-be-stopped.yaml"));
+    Map<String, String> deviations = new HashMap<>(story.deviations());
+    deviations.put("second loop21.2/change24 hold #2", answer + " 1");
+
+    Play play = Play.of(new Plan(story.files()), Choices.of(deviations));
+
+    assertThat(play.violation()).as(play::report).isEmpty();
+    List<String> holds =
+        play.scene().account().stream().filter(it -> it.contains("2/change24 hold:")).toList();
+    assertThat(holds.get(1)).contains("so the undo waits");
+    assertThat(holds.size() > 2).as(play::report).isEqualTo(heldAgain);
   }
 
   @Test

@@ -181,10 +181,21 @@ public final class StepEnds {
             code,
             shown.english(),
             unknown,
-            ways.of(node, kind, unknown, stopping(node)),
+            ways.of(node, kind, unknown, stopping(node) || cannotResume(node, kind)),
             run.now,
             shown));
     run.readPremise();
+  }
+
+  /**
+   * A step that has ended is asked about if its work could not be stopped. No walk would reach it
+   * after a retry. If it has failed in a {@code finally}, the rollback offers one later.
+   */
+  private boolean cannotResume(Node node, Hold.Kind kind) {
+    return kind == Hold.Kind.UNKNOWN
+        && run.step(node).over()
+        && run.memory.ending.isPresent()
+        && run.memory.follows(RuleChange.ENDED_FINALLY_IS_ONLY_CONFIRMED);
   }
 
   /** An unknown outcome or a failed cleanup needs a responder, even in an unattended run. */

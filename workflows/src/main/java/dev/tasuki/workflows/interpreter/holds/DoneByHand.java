@@ -121,6 +121,10 @@ final class DoneByHand {
     }
     boolean happened = hold.unknown();
     run.over(node, StepState.DONE, Text.of(happened ? "by-hand.confirmed" : "by-hand.done", said));
+    if (node.unwinding() && run.memory.follows(RuleChange.ENDED_FINALLY_IS_ONLY_CONFIRMED)) {
+      // Its finally may have failed at this step before the run asked about it.
+      unwinder.doneByHand(node);
+    }
     return Text.of(happened ? "answer.happened" : "answer.hand");
   }
 

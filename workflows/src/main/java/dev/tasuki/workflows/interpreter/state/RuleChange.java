@@ -137,6 +137,8 @@ public enum RuleChange {
    * Before, a step whose request could not be prepared stayed held until the cleanups had ended.
    */
   ENDING_DROPS_IDLE_HOLDS(10),
+  /** Before, a {@code finally} that had ended and could not be stopped took a retry, and hung. */
+  ENDED_FINALLY_IS_ONLY_CONFIRMED(10),
   /** Before, {@code int} of a text with a final newline held the run. */
   CONVERSIONS_TRIM_TEXT(10),
   /** The gate of an unattended run first asks for a standing approval. */
