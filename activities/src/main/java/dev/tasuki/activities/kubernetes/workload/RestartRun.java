@@ -75,7 +75,10 @@ final class RestartRun {
     boolean rolled = stamped(fresh.read());
     if (!rolled) {
       replace(input.all() && !deployment);
-      rolled = input.all() && deployment && roll();
+      if (input.all() && deployment) {
+        followFreedRollout();
+        rolled = roll();
+      }
     }
     if (rolled) {
       followRollout();
@@ -147,6 +150,19 @@ final class RestartRun {
   private boolean complete(WorkloadPods pods) {
     return pods.live().size() >= Math.min(ledger.pods(), Workloads.wanted(pods.workload()))
         && successors(pods).stream().allMatch(PodFields::ready);
+  }
+
+  /**
+   * A rollout that waited for a failing pod goes on once that is replaced. If another one began in
+   * its midst, the controller could stop too many pods, because its counts lag behind.
+   */
+  private void followFreedRollout() {
+    WorkloadPods pods = fresh.read();
+    if (proven
+        && !Tree.yes(pods.workload(), "spec", "paused")
+        && !pods.current().containsAll(pods.live())) {
+      followRollout();
+    }
   }
 
   /** A Deployment can start a fresh pod beside the old ones. False if it has no old pod left. */

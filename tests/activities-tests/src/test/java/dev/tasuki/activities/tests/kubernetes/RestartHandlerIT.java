@@ -14,6 +14,8 @@ import dev.tasuki.sandbox.recorded.RecordedStatus;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +124,31 @@ class RestartHandlerIT {
         "deleted: " + old.getFirst());
 
     assertThat(live()).containsAll(old.subList(1, 3)).doesNotContain(old.getFirst());
+    shop.onCluster().assertAccepted(0, "patch", "deployments");
+  }
+
+  @Test
+  void aRolloutThatWaitedForTheFailingPodIsFinishedAndNoOtherBegins() {
+    List<String> old = deployed(2);
+    shop.deployed("api")
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            """
+            {"spec": {"minReadySeconds": 5, "template": {"metadata": {"annotations": {"try": "2"}}}}}
+            """);
+    shop.awaitRunning(3);
+    String failing = live().stream().filter(pod -> !old.contains(pod)).findFirst().orElseThrow();
+    crash(failing);
+
+    Output output =
+        handlers("Deployment")
+            .output(
+                Restart.CONTRACT,
+                input("Deployment", true, BRIEF),
+                of("Deployment", RealAttempt.ungated()));
+
+    assertThat(output).isEqualTo(new Output(true, List.of(failing), false, 2));
+    assertThat(live()).hasSize(2).doesNotContainAnyElementsOf(old);
     shop.onCluster().assertAccepted(0, "patch", "deployments");
   }
 
