@@ -68,6 +68,8 @@ public final class RenderingContext {
     return Stream.concat(Stream.of(top.object()), objects.values().stream())
         .filter(_ -> !top.kind().equals(Controller.APPLICATION))
         .filter(one -> !one.path("kind").asText().equals("Deployment"))
+        // An annotation, such as a request to reconcile, also renews the time of its writer.
+        .filter(one -> one.at("/metadata/generation").asLong() != 1)
         .flatMap(RenderingContext::changesOf)
         .max(Comparator.naturalOrder());
   }
