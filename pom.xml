@@ -4,7 +4,7 @@
 
   <groupId>dev.tasuki</groupId>
   <artifactId>tasuki</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
   <name>Tasuki</name>
   <description>A durable runbook engine: every runbook is a Temporal workflow.</description>

@@ -35,7 +35,7 @@ WORKDIR /opt/tasuki
 RUN ["java", "@fetch"]
 
 FROM ${BASE}
-LABEL org.opencontainers.image.title=tasuki org.opencontainers.image.version=0.5.0 org.opencontainers.image.licenses=Apache-2.0
+LABEL org.opencontainers.image.title=tasuki org.opencontainers.image.version=0.6.0 org.opencontainers.image.licenses=Apache-2.0
 COPY --from=programs /opt/tasuki /opt/tasuki
 WORKDIR /opt/tasuki
 # Whoever runs it may write to /tmp and to "evidence" of tasuki.yml; nothing else has to be writable.

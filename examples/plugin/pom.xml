@@ -7,7 +7,7 @@
   <version>1.0.0</version>
 
   <properties>
-    <tasuki.version>0.5.0</tasuki.version>
+    <tasuki.version>0.6.0</tasuki.version>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- An approval is bound to the jar's digest. With a fixed time, the same sources give the same jar. -->
