@@ -29,10 +29,25 @@ public final class ManualStart {
       String runbook,
       Map<String, Object> parameters,
       String reason) {
+    return start(sandbox, Optional.of(target), runbook, parameters, reason);
+  }
+
+  /** The same for a runbook that has no target. */
+  public static String withoutTarget(
+      Sandbox sandbox, String runbook, Map<String, Object> parameters, String reason) {
+    return start(sandbox, Optional.empty(), runbook, parameters, reason);
+  }
+
+  private static String start(
+      Sandbox sandbox,
+      Optional<String> target,
+      String runbook,
+      Map<String, Object> parameters,
+      String reason) {
     StartRequest request =
         new StartRequest(
             runbook,
-            Optional.of(target),
+            target,
             new TreeMap<>(parameters),
             Optional.of("execute"),
             Optional.of(reason),

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -47,8 +48,10 @@ final class RecordReleasesIT {
     ReleasedBuild release = ReleasedBuild.fetch(format);
     Path stored = folder.resolve("team");
     ShiftedClock clock = ShiftedClock.after(BEGINNING);
+    boolean hasSdk = ReleasedBuild.formatsWithSdkAndLocalRuns().contains(format);
     SandboxOptions options = SandboxOptions.quiet(ReleasedBuild.HOME, folder.resolve("sandbox"));
     try (Sandbox sandbox = Sandbox.prepare(options.withNodes(ReleaseRecording.NODES));
+        FlagService flags = new FlagService(List.of());
         TeamServers team = new TeamServers(stored, sandbox, clock.environment());
         ChildProcess temporal =
             clock.replaceTemporal(sandbox, stored.resolve(ReleaseRecording.DATABASE))) {
@@ -57,6 +60,15 @@ final class RecordReleasesIT {
       team.makeKeys(release);
       team.addToKeys(HistoryLines.of(stored, clock.now(), true, "history-1"));
       team.keepJournal();
+      String keys = team.keys();
+      if (hasSdk) {
+        PluginRuns.install(team, release, folder.resolve("example"));
+        team.addToKeys(flags.settings());
+        leaveLocalRun(
+            new LocalProject(
+                stored, folder.resolve("cache"), clock.temporalIn(folder), clock.environment()),
+            release);
+      }
       String config = team.configuration();
       ChildProcess worker = team.worker(release, "released-worker");
       ChildProcess starter = team.starter(release, "released-starter");
@@ -85,20 +97,31 @@ final class RecordReleasesIT {
               release, "evidence", "export", finishedRun, "--config", config, "--out", bundle);
       String head = team.tasuki(release, "audit", "head", "--config", config).strip();
 
+      Optional<PluginRuns> plugin =
+          hasSdk ? Optional.of(PluginRuns.begin(sandbox, flags, worker)) : Optional.empty();
+
       List.of(worker, starter, temporal).forEach(TeamServers::stop);
       new ReleaseRecording(
               ReleasedBuild.commit(format),
               clock.now(),
-              team.keys(),
+              keys,
               cluster,
               finishedRun,
               NodeRun.of(frozenRun, frozen),
               NodeRun.of(askingRun, asking),
               incident,
               incidentView,
-              head)
+              head,
+              plugin,
+              flags.changes())
           .pack(format, stored);
     }
+  }
+
+  private static void leaveLocalRun(LocalProject project, ReleasedBuild release)
+      throws IOException {
+    project.killDuringTheScript(project.run(release, "--approve", project.begin(release)));
+    project.letTheScriptEnd();
   }
 
   private static Recovery failNode(Sandbox sandbox) {

@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Describes what a release left in the folder of {@link TeamServers}, and is archived with that
@@ -24,6 +26,8 @@ import java.util.List;
  * @param asking waits for its approval
  * @param incidentView what the release's API answered for the incident
  * @param journalHead what its {@code tasuki audit head} printed
+ * @param plugin absent if the release had no SDK
+ * @param flags the changes that the plug-in has made
  */
 record ReleaseRecording(
     String commit,
@@ -35,7 +39,9 @@ record ReleaseRecording(
     NodeRun asking,
     String incident,
     JsonNode incidentView,
-    String journalHead) {
+    String journalHead,
+    Optional<PluginRuns> plugin,
+    List<FlagService.Change> flags) {
   static final int NODES = 30;
   static final String DATABASE = "temporal.db";
   static final String BUNDLE = "finished-run.zip";
@@ -66,7 +72,12 @@ record ReleaseRecording(
   /** Archives a folder whose processes have stopped, without their own settings and logs. */
   void pack(int format, Path folder) throws IOException {
     Files.writeString(folder.resolve(DESCRIPTION), Json.write(this));
-    run("python3", "-c", COMPACT, folder.resolve(DATABASE).toString());
+    try (Stream<Path> files = Files.walk(folder)) {
+      files
+          .filter(file -> file.endsWith(DATABASE))
+          .toList()
+          .forEach(database -> run("python3", "-c", COMPACT, database.toString()));
+    }
     run(
         "tar",
         "-czf",

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +35,11 @@ record ReleasedBuild(int format, Path folder) {
   /** The format versions of all releases, oldest first. */
   static List<Integer> formats() throws IOException {
     return IntStream.rangeClosed(1, commits().size()).boxed().toList();
+  }
+
+  /** Both came with 0.5.0. */
+  static List<Integer> formatsWithSdkAndLocalRuns() throws IOException {
+    return formats().stream().filter(format -> format >= 5).toList();
   }
 
   static String commit(int format) throws IOException {
@@ -79,19 +85,60 @@ record ReleasedBuild(int format, Path folder) {
     return builder;
   }
 
+  /** The same as an installation in this folder, so that it can start a worker and a starter. */
+  ProcessBuilder installedTasuki(Path home) throws IOException {
+    if (!Files.exists(home)) {
+      Path lib = Files.createDirectories(home.resolve("lib"));
+      for (String module : List.of("worker", "starter")) {
+        Path jar = jar(module, module + "-");
+        Files.createSymbolicLink(lib.resolve(jar.getFileName()), jar);
+        Files.writeString(lib.resolve(module + ".classpath"), classPath(module));
+      }
+    }
+    ProcessBuilder builder = tasuki();
+    builder.environment().put("TASUKI_HOME", home.toString());
+    return builder;
+  }
+
+  /** Builds the release's example with the release's SDK, and returns the folder of its project. */
+  Path buildExamplePlugin(Path scratch, Path jar) throws IOException {
+    ProcessBuilder build =
+        new ProcessBuilder(
+            "sh",
+            "-ec",
+            """
+            git -C "$CHECKOUT" archive "$COMMIT:examples/plugin" | tar -x
+            "$JDK/bin/javac" --release 17 -proc:full -cp "$SDK" -d classes $(find src/main -name '*.java')
+            "$JDK/bin/jar" --create --file "$JAR" -C classes .
+            """);
+    build
+        .environment()
+        .putAll(
+            Map.of(
+                "CHECKOUT", HOME.toString(),
+                "COMMIT", commit(format),
+                "JDK", System.getProperty("java.home"),
+                "SDK", jar("worker", "tasuki-sdk-").toString(),
+                "JAR", jar.toString()));
+    var _ = ProgramOutput.of(build.directory(Files.createDirectory(scratch).toFile())).ofSuccess();
+    return scratch;
+  }
+
   /** A file of the released library. */
   String libraryFile(String name) throws IOException {
-    Path jar =
-        Stream.of(classPath("worker").split(File.pathSeparator))
-            .map(Path::of)
-            .filter(file -> String.valueOf(file.getFileName()).startsWith("runbook-defs-"))
-            .findFirst()
-            .orElseThrow();
-    try (FileSystem files = FileSystems.newFileSystem(jar);
+    try (FileSystem files = FileSystems.newFileSystem(jar("worker", "runbook-defs-"));
         Stream<Path> library = Files.walk(files.getPath("dev", "tasuki"))) {
       return Files.readString(
           library.filter(file -> file.endsWith(name)).findFirst().orElseThrow());
     }
+  }
+
+  private Path jar(String module, String prefix) {
+    return Stream.of(classPath(module).split(File.pathSeparator))
+        .map(Path::of)
+        .filter(file -> String.valueOf(file.getFileName()).startsWith(prefix))
+        .findFirst()
+        .orElseThrow();
   }
 
   private List<String> java(String module, String main, List<String> arguments) {
@@ -113,7 +160,7 @@ record ReleasedBuild(int format, Path folder) {
                 classPath(module),
                 main));
     command.addAll(arguments);
-    return List.copyOf(command);
+    return command;
   }
 
   private String classPath(String module) {

@@ -56,18 +56,27 @@ record ShiftedClock(long seconds) {
   /** Replaces the sandbox's Temporal with one on this clock and this database. */
   ChildProcess replaceTemporal(Sandbox sandbox, Path database) throws IOException {
     sandbox.killTemporal();
-    // The pinned version, since one on the PATH may expect another schema.
-    Path pinned = ReleasedBuild.TOOLS.fetch().python().resolveSibling("temporal");
-    Path copy = Files.copy(pinned, sandbox.folder().resolve("shifted-temporal"));
-    shift(copy, placeOfEpoch(pinned));
     return TemporalServer.start(
         new TemporalServer.Options(
-            copy,
+            temporalIn(sandbox.folder()),
             database,
             sandbox.folder().resolve("shifted-temporal.log"),
             sandbox.ports().temporal(),
             sandbox.ports().temporalHttp(),
             0));
+  }
+
+  /** Puts a Temporal on this clock into the folder. */
+  Path temporalIn(Path folder) throws IOException {
+    Path pinned = pinnedTemporal();
+    Path copy = Files.copy(pinned, folder.resolve("shifted-temporal"));
+    shift(copy, placeOfEpoch(pinned));
+    return copy;
+  }
+
+  /** A Temporal on the PATH may expect another schema. */
+  static Path pinnedTemporal() {
+    return ReleasedBuild.TOOLS.fetch().python().resolveSibling("temporal");
   }
 
   /**

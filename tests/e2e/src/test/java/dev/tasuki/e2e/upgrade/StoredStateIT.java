@@ -46,6 +46,7 @@ final class StoredStateIT {
     // Not the shared moto: only a new one gives the instances the ids of the recording.
     SandboxOptions options = SandboxOptions.quiet(ReleasedBuild.HOME, folder.resolve("sandbox"));
     try (Sandbox sandbox = Sandbox.prepare(options.withNodes(ReleaseRecording.NODES));
+        FlagService flags = new FlagService(recording.flags());
         TeamServers team = new TeamServers(stored, sandbox, clock.environment());
         ChildProcess _ =
             clock.replaceTemporal(sandbox, stored.resolve(ReleaseRecording.DATABASE))) {
@@ -56,6 +57,7 @@ final class StoredStateIT {
       Recovery asking = recording.asking().in(sandbox);
       String askingRun = recording.asking().id();
       team.addToKeys(recording.keys());
+      recording.plugin().ifPresent(_ -> team.addToKeys(flags.settings()));
       if (format > 2) {
         // The file is the same for every format, so only the first loads the whole library with it.
         team.addToKeys("shipped: [node-replace]\n");
@@ -86,6 +88,8 @@ final class StoredStateIT {
       frozen.assertReplacedOnce(frozen.awaitEnd(frozenRun));
       asking.assertReplacedOnce(asking.awaitEnd(askingRun));
 
+      recording.plugin().ifPresent(runs -> runs.finish(sandbox, flags));
+
       String incident = recording.incident();
       JsonNode before = recording.incidentView();
       hanako.command(incident, "{\"type\":\"news\",\"text\":\"Tasuki was upgraded\"}");
@@ -113,6 +117,25 @@ final class StoredStateIT {
       TeamServers.leaveClassArchive(Program.STARTER, starter);
       TeamServers.leaveClassArchive(Program.WORKER, worker);
     }
+  }
+
+  @ParameterizedTest(name = "format {0}")
+  @MethodSource("dev.tasuki.e2e.upgrade.ReleasedBuild#formatsWithSdkAndLocalRuns")
+  void aLocalRunThatWasKilledDuringAScriptGoesOnWithThatScriptsOutput(
+      int format, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
+    Path stored = folder.resolve("team");
+    ShiftedClock clock = ShiftedClock.after(ReleaseRecording.unpack(format, stored).stoppedAt());
+    LocalProject project =
+        new LocalProject(
+            stored, folder.resolve("cache"), clock.temporalIn(folder), clock.environment());
+    assertThat(project.lines()).containsExactly("first");
+
+    String printed = LocalProject.waits(project.run());
+
+    // The next scripts were approved for the folder in which the recording was made.
+    assertThat(printed)
+        .contains("(first): local · done", "PRINTED=\"The script waits\\nfirst\"", "--approve");
+    assertThat(project.lines()).containsExactly("first");
   }
 
   private static Instant endOfTheDayBefore(Instant time) {

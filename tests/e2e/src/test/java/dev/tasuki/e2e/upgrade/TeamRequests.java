@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.processes.Await;
+import dev.tasuki.protocol.api.CommandRequest;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/** Hanako's requests about freezes and incidents, to a starter of any version. */
+/** Hanako's requests about freezes, incidents and held steps, to a starter of any version. */
 record TeamRequests(Sandbox sandbox) {
   static final String FREEZE = "db-migration";
 
@@ -43,6 +47,26 @@ record TeamRequests(Sandbox sandbox) {
   void command(String incident, String command) {
     String body = "{\"command\": %s, \"clickId\": \"%s\"}".formatted(command, UUID.randomUUID());
     var _ = post(INCIDENTS + "/" + incident + "/commands", body);
+  }
+
+  /** An abort leaves everything as it is. */
+  StarterApi.Answer order(String run, HeldStep held, WayOn way) {
+    CommandRequest request =
+        new CommandRequest(
+            held.path(),
+            held.revision(),
+            way,
+            false,
+            "we have looked",
+            UUID.randomUUID().toString(),
+            new TreeMap<>(),
+            way == WayOn.DONE ? "OPS-1" : "");
+    return sandbox
+        .api()
+        .post(
+            "/api/v1/runs/" + run + "/commands",
+            sandbox.person(DemoPerson.HANAKO),
+            Json.write(request));
   }
 
   JsonNode incident(String id) {

@@ -86,6 +86,10 @@ final class TeamServers implements AutoCloseable {
     return Files.createDirectories(folder.resolve("runbooks"));
   }
 
+  Path plugins() throws IOException {
+    return Files.createDirectories(folder.resolve("plugins"));
+  }
+
   /** For the processes that start from now on. */
   void addToKeys(String lines) {
     keys += lines;
