@@ -71,8 +71,9 @@ final class LocalProject {
         .isTrue();
   }
 
-  Path database() {
-    return folder.resolve(shell("ls state/run-*/data/temporal.db").strip());
+  /** The folder of the scripts is named after the user, who may not have made the recording. */
+  void adoptScripts() {
+    shell("cd state/run-*/scripts; test -d tasuki-$(id -u) || mv tasuki-* tasuki-$(id -u)");
   }
 
   ProcessBuilder run(ReleasedBuild release, String... options) throws IOException {

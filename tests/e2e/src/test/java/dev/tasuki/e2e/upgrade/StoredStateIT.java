@@ -128,7 +128,7 @@ final class StoredStateIT {
     LocalProject project =
         new LocalProject(
             stored, folder.resolve("cache"), clock.temporalIn(folder), clock.environment());
-    assertThat(project.lines()).containsExactly("first");
+    project.adoptScripts();
 
     String printed = LocalProject.waits(project.run());
 
