@@ -156,10 +156,15 @@ final class NextCommand {
                           + String.join("=VALUE --input ", held.changeable())
                           + "=VALUE")
                   : List.of(start, start + " --input NAME=VALUE");
-      case "abort" ->
-          view.changeCount() == 0
-              ? List.of(start + " --reason TEXT")
-              : List.of(start + " --undo --reason TEXT", start + " --leave --reason TEXT");
+      case "abort" -> {
+        if (view.changeCount() == 0) {
+          yield List.of(start + " --reason TEXT");
+        }
+        String leave = start + " --leave --reason TEXT";
+        // A run that is already rolling back refuses --undo.
+        boolean inRollback = held.path().matches(".+/undo(/.*)?");
+        yield inRollback ? List.of(leave) : List.of(start + " --undo --reason TEXT", leave);
+      }
       case "done" -> {
         StringBuilder done = new StringBuilder(start);
         held.needed().forEach(field -> done.append(' ').append(field).append("=VALUE"));

@@ -91,6 +91,23 @@ class PlainWordsTest {
 
   @ParameterizedTest
   @CsvSource({
+    "drain, true",
+    "undo, true",
+    "drain/undo, false",
+    "hosts.4/drain/undo/action-1, false"
+  })
+  void anAbortWithUndoIsNotOfferedDuringARollback(String path, boolean offered) {
+    RunView run = SampleRuns.held();
+    HeldStep held = with(run.open().held().getFirst(), HeldStep.class, Map.of("path", path));
+
+    String text = TERMINAL.held(run, held);
+
+    assertThat(text).contains(" --leave ");
+    assertThat(text.contains(" --undo ")).as(text).isEqualTo(offered);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "action, http.request, flags/flip, Send an HTTP request (flip)",
     "action, acme.flag, flip, Run acme.flag (flip)",
     "wait, '', settle, a wait (settle)",
