@@ -8,6 +8,7 @@ import dev.tasuki.runs.view.parts.AskedField;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.runs.view.run.RollbackPreview;
 import dev.tasuki.values.message.Text;
 import java.text.Normalizer;
 import java.util.List;
@@ -104,7 +105,7 @@ final class Prompts {
     if (word.equals(WayOn.ABORT.word())) {
       boolean undo =
           run.changeCount() > 0
-              && choice("local.ask.undo", List.of("undo", "leave")).equals("undo");
+              && choice("local.ask.undo", RollbackPreview.choicesOfAnAbort(run)).equals("undo");
       return UserReply.abort(undo, required(text("local.ask.reason")));
     }
     boolean done = word.equals(OpenItem.DONE);

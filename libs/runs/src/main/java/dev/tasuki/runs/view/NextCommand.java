@@ -8,6 +8,7 @@ import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.runs.view.parts.RunProposal;
+import dev.tasuki.runs.view.run.RollbackPreview;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -156,15 +157,12 @@ final class NextCommand {
                           + String.join("=VALUE --input ", held.changeable())
                           + "=VALUE")
                   : List.of(start, start + " --input NAME=VALUE");
-      case "abort" -> {
-        if (view.changeCount() == 0) {
-          yield List.of(start + " --reason TEXT");
-        }
-        String leave = start + " --leave --reason TEXT";
-        // A run that is already rolling back refuses --undo.
-        boolean inRollback = held.path().matches(".+/undo(/.*)?");
-        yield inRollback ? List.of(leave) : List.of(start + " --undo --reason TEXT", leave);
-      }
+      case "abort" ->
+          view.changeCount() == 0
+              ? List.of(start + " --reason TEXT")
+              : RollbackPreview.choicesOfAnAbort(view).stream()
+                  .map(choice -> start + " --" + choice + " --reason TEXT")
+                  .toList();
       case "done" -> {
         StringBuilder done = new StringBuilder(start);
         held.needed().forEach(field -> done.append(' ').append(field).append("=VALUE"));

@@ -8,6 +8,7 @@ import dev.tasuki.runs.view.asked.ApprovalCard;
 import dev.tasuki.runs.view.parts.ExcludedApprover;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.run.RollbackPreview;
 import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.runs.view.run.RunbookVersion;
 import dev.tasuki.values.json.Json;
@@ -97,11 +98,13 @@ class PlainWordsTest {
     "hosts.4/drain/undo/action-1, false"
   })
   void anAbortWithUndoIsNotOfferedDuringARollback(String path, boolean offered) {
-    RunView run = SampleRuns.held();
-    HeldStep held = with(run.open().held().getFirst(), HeldStep.class, Map.of("path", path));
+    RunView sample = SampleRuns.held();
+    HeldStep held = with(sample.open().held().getFirst(), HeldStep.class, Map.of("path", path));
+    RunView run = with(sample, RunView.class, Map.of("held", List.of(Json.tree(held))));
 
     String text = TERMINAL.held(run, held);
 
+    assertThat(RollbackPreview.choicesOfAnAbort(run).contains("undo")).isEqualTo(offered);
     assertThat(text).contains(" --leave ");
     assertThat(text.contains(" --undo ")).as(text).isEqualTo(offered);
   }

@@ -194,7 +194,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
             Input.radio(
                 "changes",
                 text("web.stop.changes"),
-                List.of("undo", "leave"),
+                RollbackPreview.choicesOfAnAbort(run),
                 word -> text("web.stop." + word)));
   }
 

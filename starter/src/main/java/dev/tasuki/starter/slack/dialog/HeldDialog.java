@@ -9,6 +9,7 @@ import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.asked.HeldCard;
 import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.runs.view.run.RollbackPreview;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.SlackText;
@@ -60,7 +61,7 @@ record HeldDialog(RunService service) {
       blocks.add(Block.Section.of(changed(visit, view)));
     }
     if (way == WayOn.ABORT) {
-      blocks.add(changes(visit, List.of()));
+      blocks.add(changes(visit, view, List.of()));
     }
     blocks.add(visit.reason(UserCommand.of(way), ""));
     return visit.form("dialog.held", RunButtons.way(way.word()), visit.request().value(), blocks);
@@ -135,7 +136,7 @@ record HeldDialog(RunService service) {
         Json.write(new StepReference(view.id(), view.start().firstRunId(), "", 0)),
         List.of(
             about(visit, view, changed(visit, view)),
-            changes(visit, chosen),
+            changes(visit, view, chosen),
             visit.reason(UserCommand.ABORT, reason)));
   }
 
@@ -144,16 +145,17 @@ record HeldDialog(RunService service) {
     return String.join("\n", RunMessage.changes(view, visit.language(), MOST_CHANGES));
   }
 
-  private static Block changes(PersonRequest visit, List<String> chosen) {
+  private static Block changes(PersonRequest visit, RunView view, List<String> chosen) {
+    List<String> choices = RollbackPreview.choicesOfAnAbort(view);
     return Block.Input.of(
         CHANGES,
         visit.text("dialog.stop.changes"),
         InputElement.among(
             "radio_buttons",
-            Stream.of(UNDO, LEAVE)
+            choices.stream()
                 .map(word -> InputElement.Option.of(visit.text("dialog.stop." + word), word))
                 .toList(),
-            chosen));
+            chosen.stream().filter(choices::contains).toList()));
   }
 
   /** Which run a form is about, above a line of markup. */

@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view.run;
 
+import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.runs.view.loop.LeftOut;
@@ -35,8 +36,24 @@ public record RollbackPreview(List<RunChange> takenBack, List<RunChange> staying
         && preview.staying.stream().noneMatch(it -> it.cleanUp().isPresent());
   }
 
-  /** A sentence for each of the two lists; none if no change is left. They are not escaped. */
+  /** What an abort may do with the changes. A run that is rolling back refuses a second undo. */
+  public static List<String> choicesOfAnAbort(RunView run) {
+    return isUnderWay(run) ? List.of("leave") : List.of("undo", "leave");
+  }
+
+  private static boolean isUnderWay(RunView run) {
+    return run.state() == RunState.UNDOING
+        || run.open().held().stream().anyMatch(held -> held.path().matches(".+/undo(/.*)?"));
+  }
+
+  /**
+   * A sentence for each of the two lists; none if no change is left, or if the rollback has begun.
+   * They are not escaped.
+   */
   public static List<String> inWords(RunView run, Locale language) {
+    if (isUnderWay(run)) {
+      return List.of();
+    }
     RollbackPreview preview = of(run.changes());
     int takenBack = preview.takenBack.size() + run.leftOut().map(LeftOut::undoable).orElse(0);
     int staying = preview.staying.size() + run.leftOut().map(LeftOut::staying).orElse(0);
