@@ -40,10 +40,9 @@
       <span class="tile bad">@template.parts.icon(name = "clock")</span>
       <div class="grow">
         <strong>${words.text("schedules.inbox", schedule.subject())}</strong>
-        <p>${words.said(schedule.note().isEmpty() ? schedule.problemInWords() : schedule.noteText())}</p>
-        <p class="muted">${words.said(schedule.failuresInWords())}</p>
+        @for(var warning : schedule.warnings())<p>${words.said(warning)}</p>@endfor
         <p class="muted facts">
-          <span class="badge bad">${schedule.problem().map(it -> words.said(it.inWords())).orElse(words.text("web.status.schedule.refused"))}</span>
+          <span class="badge bad">${schedule.problem().map(it -> words.said(it.inWords())).orElse(words.text(schedule.note().isEmpty() ? "schedules.attention" : "web.status.schedule.refused"))}</span>
           @if(schedule.next().isPresent())<span>${words.text("web.status.schedule.next", schedule.time(schedule.next().get()))}</span>@endif
         </p>
       </div>

@@ -8,6 +8,7 @@
   <p>${words.said(schedule.problemInWords())}</p>
   <p class="muted">${words.said(schedule.failuresInWords())}</p>
 @endif
+@if(schedule.outlook().isPresent())<p>${words.said(schedule.outlookInWords())}</p>@endif
 @if(!schedule.results().isEmpty())
   <details id="results-${schedule.id()}">
     <summary class="muted">${words.said(schedule.resultsInWords())}</summary>

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.protocol.api.OpenFailure;
 import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.protocol.api.ScheduleResult;
+import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.failure.FailureList;
 import dev.tasuki.protocol.api.failure.FixAnswer;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,7 +72,7 @@ class FailureCommandsTest {
     starter.answer(
         "GET /api/v1/failures?language=en",
         200,
-        new FailureList(List.of(failure), false, List.of()));
+        new FailureList(List.of(failure), false, List.of(), List.of()));
 
     assertThat(starter.run("failures").out)
         .startsWith("shop/Deployment/api · prod-a · since ")
@@ -88,11 +91,61 @@ class FailureCommandsTest {
 
   @Test
   void aListThatIsCutDoesNotSayThatNothingIsBroken() {
-    starter.answerOnce(200, new FailureList(List.of(), false, List.of()));
-    starter.answerOnce(200, new FailureList(List.of(), true, List.of()));
+    starter.answerOnce(200, new FailureList(List.of(), false, List.of(), List.of()));
+    starter.answerOnce(200, new FailureList(List.of(), true, List.of(), List.of()));
 
     assertThat(starter.run("failures").out).startsWith("No alert or triage");
     assertThat(starter.run("failures").out).startsWith("There may be more");
+  }
+
+  @Test
+  void aScheduleWhoseRunIsHeldIsListedAndFailsOnlyTheCheck() {
+    ScheduleResult held =
+        new ScheduleResult(
+            ShownRun.START, "held", Optional.of(ShownRun.ID), 1, Text.literal("It exited with 1."));
+    ScheduleSummary schedule =
+        new ScheduleSummary(
+            "purge:none:1",
+            "purge",
+            "none",
+            "execute",
+            "30 2 * * *",
+            "Asia/Tokyo",
+            ScheduleSummary.State.ACTIVE,
+            "",
+            Optional.empty(),
+            0,
+            0,
+            Text.EMPTY,
+            List.of(held),
+            Optional.empty(),
+            Optional.of(held),
+            1,
+            Optional.empty());
+    starter.answer(
+        "GET /api/v1/failures?language=en",
+        200,
+        new FailureList(List.of(), false, List.of(), List.of(schedule)));
+
+    CommandRun listed = starter.run("failures");
+
+    assertThat(listed.out)
+        .startsWith("The schedule of purge needs attention\n  It exited with 1.\n")
+        .contains("show " + ShownRun.ID)
+        .doesNotContain("diagnose");
+    assertThat(listed.code).isZero();
+    assertThat(starter.run("failures", "--check").code).isOne();
+  }
+
+  @Test
+  void theCheckPassesOnlyAnEmptyListThatIsWhole() {
+    starter.answerOnce(200, new FailureList(List.of(), false, List.of(), List.of()));
+    starter.answerOnce(200, new FailureList(List.of(), true, List.of(), List.of()));
+    starter.answerOnce(200, new FailureList(List.of(), false, List.of("Silent."), List.of()));
+
+    assertThat(starter.run("failures", "--check").code).isZero();
+    assertThat(starter.run("failures", "--check").code).isOne();
+    assertThat(starter.run("failures", "--check", "-o", "json").code).isOne();
   }
 
   @Test
@@ -125,7 +178,7 @@ class FailureCommandsTest {
   @Test
   void alertsThatDoNotArriveAreSaidInsteadOfAllClear() {
     starter.answerOnce(
-        200, new FailureList(List.of(), false, List.of("Alerts may be missing here.")));
+        200, new FailureList(List.of(), false, List.of("Alerts may be missing here."), List.of()));
 
     assertThat(starter.run("failures").out).isEqualTo("Alerts may be missing here.\n");
   }

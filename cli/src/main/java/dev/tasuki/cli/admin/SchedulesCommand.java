@@ -11,6 +11,7 @@ import dev.tasuki.protocol.api.ReadinessReport;
 import dev.tasuki.protocol.api.ScheduleRequest;
 import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.runs.view.LocalTimes;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -47,9 +48,13 @@ public final class SchedulesCommand extends ServerCommand {
                 : "cli.schedules." + one.state().name().toLowerCase(Locale.ROOT),
             TerminalText.line(one.noteText().in(terminal().language()))));
     List<String> notes =
-        Stream.of(one.problemInWords(), one.failuresInWords(), one.resultsInWords())
+        Stream.of(
+                one.problemInWords(),
+                one.failuresInWords(),
+                one.resultsInWords(),
+                one.outlookInWords())
             .filter(it -> !it.isEmpty())
-            .map(it -> TerminalText.line(it.in(terminal().language())))
+            .map(it -> TerminalText.line(LocalTimes.in(it, language(), terminal().zone()), 1_000))
             .toList();
     if (!notes.isEmpty()) {
       listing.note(String.join("\n  ", notes));

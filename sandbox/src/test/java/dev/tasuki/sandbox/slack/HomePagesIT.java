@@ -7,6 +7,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.OpenFailure;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.runs.pause.Pause;
+import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunState;
@@ -99,6 +100,7 @@ final class HomePagesIT {
             Optional.empty(),
             List.of());
     service.failures = () -> List.of(failure);
+    service.schedules = new RecordingStatus().schedules(new Person("alice", List.of()));
     service.pauses =
         List.of(
             new Pause(SwitchScope.TARGET, "prod-b", "bob", "the sale", Instant.EPOCH, List.of()));
@@ -115,6 +117,8 @@ final class HomePagesIT {
             "35 % fail.",
             "api crashes.",
             "Roll api back",
+            "Schedules that need attention: 1",
+            "sa-1 does not cover it",
             "Open incidents: 1",
             "the sale",
             "The webhook is bypassed",

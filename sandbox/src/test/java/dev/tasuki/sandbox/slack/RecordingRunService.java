@@ -14,6 +14,7 @@ import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.RepeatedStart;
 import dev.tasuki.protocol.api.ReviewRequest;
 import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
@@ -68,6 +69,7 @@ final class RecordingRunService implements RunService {
   volatile List<String> offered = List.of("node-replace", "every-type");
   volatile List<OpenRun> open = List.of();
   volatile Supplier<List<OpenFailure>> failures = List::of;
+  volatile List<ScheduleSummary> schedules = List.of();
   volatile List<Pause> pauses = List.of();
   volatile StartChoices startable =
       new StartChoices(List.of("prod-a", "prod-b"), List.of(Mode.values()));
@@ -212,6 +214,11 @@ final class RecordingRunService implements RunService {
   @Override
   public OpenFailures.Found failures(Person person, Locale language) {
     return new OpenFailures.Found(failures.get(), false, List.of());
+  }
+
+  @Override
+  public List<ScheduleSummary> schedulesNeedingAttention(Person person) {
+    return schedules;
   }
 
   @Override

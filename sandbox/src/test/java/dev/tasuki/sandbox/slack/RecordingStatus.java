@@ -26,6 +26,12 @@ import java.util.stream.Stream;
 
 /** Records the orders about freezes, breakers, locks and schedules, and has one of each to list. */
 final class RecordingStatus implements StatusService {
+  private static final Text ASKS =
+      Text.of(
+          "standing.next.uncovered",
+          "sa-1",
+          Text.of("standing.outside.edited"),
+          Text.of("standing.next.renew", "sa-1"));
   private static final Instant AT = Instant.parse("2027-01-08T09:00:00Z");
 
   final List<Record> orders = new CopyOnWriteArrayList<>();
@@ -84,7 +90,8 @@ final class RecordingStatus implements StatusService {
             List.of(),
             Optional.empty(),
             Optional.empty(),
-            0));
+            0,
+            Optional.of(new ScheduleSummary.Outlook(true, ASKS.english(), ASKS))));
   }
 
   @Override

@@ -3,9 +3,11 @@ package dev.tasuki.starter.api;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.failure.FailureList;
 import dev.tasuki.protocol.api.failure.FixAnswer;
+import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.failure.OpenFailures;
 import dev.tasuki.starter.failure.Reruns;
+import dev.tasuki.starter.schedule.Schedules;
 import dev.tasuki.values.message.Text;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;
@@ -28,8 +30,10 @@ final class FailureRoutes {
   private final OpenFailures failures;
   private final FixStarts fixes;
   private final Reruns reruns;
+  private final Schedules schedules;
 
-  FailureRoutes(OpenFailures failures, FixStarts fixes, Reruns reruns) {
+  FailureRoutes(OpenFailures failures, FixStarts fixes, Reruns reruns, Schedules schedules) {
+    this.schedules = schedules;
     this.reruns = reruns;
     this.failures = failures;
     this.fixes = fixes;
@@ -40,9 +44,10 @@ final class FailureRoutes {
     if (!LANGUAGES.contains(language)) {
       throw BodyFields.wrong("language", language, Text.literal(String.join(", ", LANGUAGES)));
     }
-    OpenFailures.Found found =
-        failures.of(ApiAuthentication.personOf(request), Locale.of(language));
-    return new FailureList(found.failures(), found.cut(), found.unheard());
+    Person person = ApiAuthentication.personOf(request);
+    OpenFailures.Found found = failures.of(person, Locale.of(language));
+    return new FailureList(
+        found.failures(), found.cut(), found.unheard(), schedules.needingAttention(person));
   }
 
   /** Starts what a run has proposed, or joins the open run of that proposal. */

@@ -11,6 +11,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
+import dev.tasuki.starter.standing.StandingForecasts;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Consumes;
@@ -24,6 +25,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The loaded runbooks, over HTTP. */
 @Controller("/api/v1/runbooks")
@@ -32,8 +34,10 @@ final class RunbookRoutes {
   private final Runbooks runbooks;
   private final Allowances allowances;
   private final Audit audit;
+  private final StandingForecasts standing;
 
-  RunbookRoutes(Runbooks runbooks, Allowances allowances, Audit audit) {
+  RunbookRoutes(Runbooks runbooks, Allowances allowances, Audit audit, StandingForecasts standing) {
+    this.standing = standing;
     this.audit = audit;
     this.allowances = allowances;
     this.runbooks = runbooks;
@@ -63,7 +67,11 @@ final class RunbookRoutes {
     Person caller = ApiAuthentication.personOf(request);
     try {
       allowances.checkReload(caller);
-      return runbooks.reload(caller.name());
+      ReloadAnswer answer = runbooks.reload(caller.name());
+      List<String> loaded =
+          Stream.concat(answer.runbooks().added().stream(), answer.runbooks().changed().stream())
+              .toList();
+      return answer.noting(standing.afterChangeOf(loaded, caller));
     } catch (RunbookException e) {
       audit.refused("command", caller.name(), "reload", e);
       throw e;

@@ -16,6 +16,7 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.audit.Audit;
+import dev.tasuki.starter.standing.StandingForecasts;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.Text;
 import io.temporal.api.schedule.v1.Schedule;
@@ -34,6 +35,7 @@ public final class Schedules {
   private final WantedSchedules wanted;
   private final TemporalSchedules temporal;
   private final ScheduleLogs logs;
+  private final StandingForecasts forecasts;
   private final TargetLookup targets;
   private final Allowances allowances;
   private final Journal journal;
@@ -44,6 +46,7 @@ public final class Schedules {
       WantedSchedules wanted,
       TemporalSchedules temporal,
       ScheduleLogs logs,
+      StandingForecasts forecasts,
       TasukiConfiguration configuration,
       Allowances allowances,
       Journal journal,
@@ -52,6 +55,7 @@ public final class Schedules {
     this.wanted = wanted;
     this.temporal = temporal;
     this.logs = logs;
+    this.forecasts = forecasts;
     this.targets = new TargetLookup(configuration);
     this.allowances = allowances;
     this.journal = journal;
@@ -61,24 +65,37 @@ public final class Schedules {
 
   /** Those whose runs the person may view. */
   public List<ScheduleSummary> list(Person person) {
-    return visibleTo(person).map(this::summary).toList();
+    return summaries(visibleTo(person));
   }
 
   /** Those of them that start this runbook. */
   public List<ScheduleSummary> list(Person person, String runbook) {
-    return visibleTo(person)
-        .filter(one -> one.runbook().equals(runbook))
-        .map(this::summary)
-        .toList();
+    return summaries(visibleTo(person).filter(one -> one.runbook().equals(runbook)));
   }
 
   /** Those of them that belong in the inbox. A healthy one costs no query of its schedule. */
   public List<ScheduleSummary> needingAttention(Person person) {
+    ScheduleOutlooks outlooks = outlooks();
     return visibleTo(person)
-        .filter(one -> one.refusal().isPresent() || logs.of(one).problems().latest().isPresent())
-        .map(this::summary)
+        .filter(one -> one.refusal().isPresent() || isUnhealthy(one, logs.of(one), outlooks))
+        .map(one -> summary(one, outlooks))
         .filter(ScheduleSummary::needsAttention)
         .toList();
+  }
+
+  private static boolean isUnhealthy(
+      WantedSchedule one, ScheduleLog log, ScheduleOutlooks outlooks) {
+    return log.problems().latest().isPresent()
+        || outlooks.of(one, log).filter(ScheduleSummary.Outlook::needsAttention).isPresent();
+  }
+
+  private ScheduleOutlooks outlooks() {
+    return new ScheduleOutlooks(forecasts.ofStarts(), clock.instant());
+  }
+
+  private List<ScheduleSummary> summaries(Stream<WantedSchedule> schedules) {
+    ScheduleOutlooks outlooks = outlooks();
+    return schedules.map(one -> summary(one, outlooks)).toList();
   }
 
   private Stream<WantedSchedule> visibleTo(Person person) {
@@ -90,7 +107,7 @@ public final class Schedules {
     return targets.find(schedule.target()).orElseGet(Target::none);
   }
 
-  private ScheduleSummary summary(WantedSchedule one) {
+  private ScheduleSummary summary(WantedSchedule one, ScheduleOutlooks outlooks) {
     Instant now = clock.instant();
     DescribeScheduleResponse there = temporal.describeOrEmpty(one.id());
     ScheduleLog log = logs.of(one);
@@ -117,7 +134,8 @@ public final class Schedules {
         log.results(),
         log.lastSuccess(),
         log.problems().latest(),
-        log.problems().starts());
+        log.problems().starts(),
+        one.isPaused(there) ? Optional.empty() : outlooks.of(one, log));
   }
 
   private static State state(WantedSchedule one, Schedule is, Instant now) {

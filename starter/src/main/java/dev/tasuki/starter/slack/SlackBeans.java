@@ -21,6 +21,7 @@ import dev.tasuki.starter.pause.StarterSide;
 import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.schedule.Schedules;
 import dev.tasuki.starter.slack.dialog.RunService;
 import dev.tasuki.starter.standing.StandingService;
 import dev.tasuki.starter.status.StatusService;
@@ -94,10 +95,11 @@ final class SlackBeans {
       Reruns reruns,
       RunsAgain again,
       DelayedStarts delayed,
-      OpenFailures failures) {
+      OpenFailures failures,
+      Schedules schedules) {
     return new StarterRunService(
         runs, decisions, switching, locks, viewers, runbooks, choices, shifts, fixes, reruns, again,
-        delayed, failures);
+        delayed, failures, schedules);
   }
 
   /** Empty where no Slack is configured. */

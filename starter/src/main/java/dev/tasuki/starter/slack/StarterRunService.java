@@ -10,6 +10,7 @@ import dev.tasuki.protocol.api.RepeatedStart;
 import dev.tasuki.protocol.api.ReviewRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
@@ -39,6 +40,7 @@ import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.StartChoices;
 import dev.tasuki.starter.run.listing.ListedRun;
+import dev.tasuki.starter.schedule.Schedules;
 import dev.tasuki.starter.slack.dialog.RunService;
 import dev.tasuki.starter.slack.dialog.RunService.OpenRun;
 import java.util.Arrays;
@@ -62,7 +64,8 @@ record StarterRunService(
     Reruns reruns,
     RunsAgain again,
     DelayedStarts delayed,
-    OpenFailures broken)
+    OpenFailures broken,
+    Schedules schedules)
     implements RunService {
   private static final Set<String> ENDED =
       Arrays.stream(RunState.values())
@@ -118,6 +121,11 @@ record StarterRunService(
   @Override
   public OpenFailures.Found failures(Person person, Locale language) {
     return broken.of(person, language);
+  }
+
+  @Override
+  public List<ScheduleSummary> schedulesNeedingAttention(Person person) {
+    return schedules.needingAttention(person);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.tasuki.starter.standing;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.script.ScriptCode;
 import dev.tasuki.record.Target;
+import dev.tasuki.runbook.definition.Schedule;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.definition.TriggerStart;
@@ -17,6 +18,7 @@ import dev.tasuki.runs.standing.StandingTerms;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +26,21 @@ import java.util.stream.Stream;
  */
 record GatedSteps(PinnedRunbook runbook, Target target) {
   List<PlacedStep> actions() {
+    return all().filter(placed -> placed.step() instanceof Step.Action).toList();
+  }
+
+  /** Whether a step has a gate or a form. */
+  boolean mayAsk() {
+    return all().anyMatch(it -> it.step().gate().isPresent() || it.step() instanceof Step.Ask);
+  }
+
+  /** Whether it has a form, or a gated change that a standing approval of this risk leaves out. */
+  boolean mayAskBeyond(Risk most) {
+    return all().anyMatch(it -> it.step() instanceof Step.Ask)
+        || gated().stream().anyMatch(it -> !most.atLeast(risk(it)));
+  }
+
+  private Stream<PlacedStep> all() {
     return Stream.concat(
             Stream.of(runbook),
             runbook.runbooks().keySet().stream().map(id -> runbook.child(id, target)))
@@ -32,9 +49,7 @@ record GatedSteps(PinnedRunbook runbook, Target target) {
                 Stream.concat(
                     Stream.of(Outline.of(pinned.definition())),
                     pinned.guards().values().stream().map(Outline::of)))
-        .flatMap(outline -> outline.placedSteps().stream())
-        .filter(placed -> placed.step() instanceof Step.Action)
-        .toList();
+        .flatMap(outline -> outline.placedSteps().stream());
   }
 
   /** The changes and scripts under gates, with their undo and {@code finally} steps. */
@@ -52,12 +67,22 @@ record GatedSteps(PinnedRunbook runbook, Target target) {
 
   /** The parameters of each schedule that executes the runbook on the target. */
   List<SortedMap<String, Object>> scheduledValues() {
+    return executing().flatMap(this::scheduledValues).toList();
+  }
+
+  /** The times of those schedules whose parameters are allowed. */
+  List<Schedule> schedules(Predicate<SortedMap<String, Object>> allowed) {
     return executing()
-        .filter(it -> it.schedule().isPresent())
-        .flatMap(it -> TriggerMatcher.scheduled(runbook.definition(), it).stream())
-        .filter(it -> !target.isPlace() || it.targetName().equals(target.name()))
-        .map(it -> ParameterValues.check(runbook.definition(), it.parameters()).valid())
+        .filter(it -> scheduledValues(it).anyMatch(allowed))
+        .flatMap(it -> it.schedule().stream())
         .toList();
+  }
+
+  private Stream<SortedMap<String, Object>> scheduledValues(Trigger trigger) {
+    return trigger.schedule().stream()
+        .flatMap(_ -> TriggerMatcher.scheduled(runbook.definition(), trigger).stream())
+        .filter(it -> !target.isPlace() || it.targetName().equals(target.name()))
+        .map(it -> ParameterValues.check(runbook.definition(), it.parameters()).valid());
   }
 
   static Step.Action action(PlacedStep placed) {

@@ -1,8 +1,10 @@
 package dev.tasuki.starter.standing;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Streams;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.GrantRequest;
@@ -47,6 +49,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Requests, grants, revokes and lists standing approvals, for every front end. Workers verify each
@@ -67,11 +70,13 @@ public final class StandingApprovals implements StandingService {
   private final ConfiguredStanding settings;
   private final StandingJudge judge;
   private final StandingWatch watch;
+  private final RequestedVersions versions;
 
   StandingApprovals(
       TasukiConfiguration configuration,
       WorkflowClient client,
       Journal journal,
+      PayloadStores payloads,
       Runbooks runbooks,
       Runs runs,
       ConfiguredTargets targets,
@@ -79,6 +84,7 @@ public final class StandingApprovals implements StandingService {
       Signer signer,
       Audit audit,
       Clock clock) {
+    this.versions = new RequestedVersions(payloads.payloads());
     this.runbooks = runbooks;
     this.runs = runs;
     this.targets = targets;
@@ -95,16 +101,18 @@ public final class StandingApprovals implements StandingService {
 
   @Override
   public List<StandingView> list(Person person) {
-    return watch.board().approvals().reversed().stream()
+    StandingBoard board = watch.board();
+    return board.approvals().reversed().stream()
         .filter(it -> mayView(person, it))
-        .map(it -> view(person, it))
+        .map(it -> view(person, it, board))
         .sorted(Comparator.comparing(StandingView::state))
         .toList();
   }
 
   @Override
   public StandingView show(Person person, String id) {
-    return view(person, find(person, id));
+    StandingBoard board = watch.board();
+    return view(person, find(person, id, board), board);
   }
 
   /** A runbook on a target. */
@@ -154,13 +162,10 @@ public final class StandingApprovals implements StandingService {
               "sa-"
                   + JournalEntry.shortDigest(person.name() + " " + request.clickId())
                       .substring(0, ID_DIGITS);
+          TermsBuilder builder = builder(person, request);
           StandingRecord record =
               new StandingRecord(
-                  id,
-                  builder(person, request).build(now),
-                  person,
-                  requiredReason(request.reason()),
-                  now);
+                  id, builder.build(now), person, requiredReason(request.reason()), now);
           StandingTerms terms = record.terms();
           TermsBuilder.checkKnown(
               request.integration().stream().toList(),
@@ -174,6 +179,7 @@ public final class StandingApprovals implements StandingService {
               settings.target(terms.target()));
           judge.checkAllowed(record);
           var _ = judge.policies(terms);
+          versions.keep(builder.steps().runbook());
           return new StandingEvent.Requested(signer.sign(record));
         });
   }
@@ -238,7 +244,7 @@ public final class StandingApprovals implements StandingService {
         id,
         () -> {
           StandingApproval approval = find(person, id);
-          StandingJudge.Status status = status(approval, steps(approval));
+          StandingJudge.Status status = status(approval);
           if (!status.state().awaitsGrants() && status.state() != StandingJudge.State.ACTIVE) {
             throw new RunbookException(RunbookError.QUESTION_CLOSED, status.says());
           }
@@ -299,7 +305,9 @@ public final class StandingApprovals implements StandingService {
           || allowances.isAgent(person)) {
         throw new RunbookException(RunbookError.NOT_ALLOWED, Text.of("standing.members-only"));
       }
-      return view(person, watch.registry().apply(event.get()));
+      // Read first, so that no read can fail after the event has counted.
+      StandingBoard board = watch.registry().board();
+      return view(person, watch.registry().apply(event.get()), board);
     } catch (RunbookException e) {
       audit.refused("standing", person.name(), Bounded.line(about, 100), e);
       throw e;
@@ -314,14 +322,17 @@ public final class StandingApprovals implements StandingService {
   }
 
   private StandingApproval find(Person person, String id) {
-    return watch
-        .board()
+    return find(person, id, watch.board());
+  }
+
+  private StandingApproval find(Person person, String id, StandingBoard board) {
+    return board
         .find(id.strip())
         .filter(it -> mayView(person, it))
         .orElseThrow(() -> StandingBoard.unknown(id));
   }
 
-  private boolean mayView(Person person, StandingApproval approval) {
+  boolean mayView(Person person, StandingApproval approval) {
     return allowances.mayView(
         person, approval.terms().runbook(), settings.target(approval.terms().target()));
   }
@@ -351,26 +362,75 @@ public final class StandingApprovals implements StandingService {
             && isApprover(person, approval));
   }
 
-  private Optional<GatedSteps> steps(StandingApproval approval) {
-    Target target = settings.target(approval.terms().target());
-    return runbooks
-        .find(approval.terms().runbook())
-        .map(it -> it.on(target).pin())
-        .filter(it -> it.digest().equals(approval.terms().definition()))
-        .map(it -> new GatedSteps(it, target));
+  StandingBoard board() {
+    return watch.board();
   }
 
-  private StandingJudge.Status status(StandingApproval approval, Optional<GatedSteps> steps) {
-    return steps.isEmpty() && approval.whyOver(now()).isEmpty()
+  /** Its runbook as it is loaded now. */
+  private Optional<GatedSteps> loaded(StandingTerms terms) {
+    Target target = settings.target(terms.target());
+    return runbooks.find(terms.runbook()).map(it -> new GatedSteps(it.on(target).pin(), target));
+  }
+
+  private Optional<GatedSteps> unedited(StandingTerms terms) {
+    return loaded(terms).filter(it -> it.runbook().digest().equals(terms.definition()));
+  }
+
+  StandingJudge.Status status(StandingApproval approval) {
+    return approval.whyOver(now()).isEmpty() && unedited(approval.terms()).isEmpty()
         ? new StandingJudge.Status(StandingJudge.State.OUTDATED, Text.of("standing.outside.edited"))
         : judge.status(approval, now());
   }
 
-  private StandingView view(Person person, StandingApproval approval) {
+  private TermsText text(StandingApproval approval) {
+    StandingTerms terms = approval.terms();
+    Target target = settings.target(terms.target());
+    return new TermsText(
+        settings,
+        terms,
+        approval.request().body().at(),
+        unedited(terms)
+            .or(() -> versions.find(terms.definition()).map(it -> new GatedSteps(it, target))));
+  }
+
+  /** What has outdated it, or how it differs from the last one that was in force in its place. */
+  private Optional<StandingView.Section> differences(
+      StandingApproval approval, StandingJudge.State state, TermsText text, StandingBoard board) {
+    if (state == StandingJudge.State.OUTDATED) {
+      return text.steps()
+          .flatMap(bound -> loaded(text.terms()).map(now -> TermsDifferences.between(bound, now)))
+          .filter(lines -> !lines.isEmpty())
+          .map(lines -> StandingView.Section.of(Text.of("standing.section.edits"), lines));
+    }
+    if (approval.whyOver(now()).isPresent()) {
+      return Optional.empty();
+    }
+    return Streams.findLast(
+            board.approvals().stream()
+                .takeWhile(it -> !it.id().equals(approval.id()))
+                .filter(it -> place(it.terms()).equals(place(approval.terms())))
+                .filter(it -> it.timesUsed() > 0 || hadQuorum(it, approval.terms())))
+        .map(
+            earlier ->
+                StandingView.Section.of(
+                    Text.of("standing.section.renews", earlier.id()),
+                    new TermsDifferences(text(earlier), text).lines()));
+  }
+
+  /** What a renewal shares with the standing approval that it renews. */
+  static List<String> place(StandingTerms terms) {
+    return List.of(terms.runbook(), terms.target(), terms.startedBy());
+  }
+
+  private boolean hadQuorum(StandingApproval earlier, StandingTerms today) {
+    List<Person> signed = earlier.grants().stream().map(it -> it.body().person()).toList();
+    return judge.policies(today).stream().anyMatch(it -> Quorum.reached(it, signed));
+  }
+
+  private StandingView view(Person person, StandingApproval approval, StandingBoard board) {
     StandingRecord request = approval.request().body();
     StandingTerms terms = request.terms();
-    Optional<GatedSteps> steps = steps(approval);
-    StandingJudge.Status status = status(approval, steps);
+    StandingJudge.Status status = status(approval);
     List<String> grantedSoFar =
         status.state().awaitsGrants()
             ? judge.grantors(approval).stream().map(Person::name).toList()
@@ -382,7 +442,7 @@ public final class StandingApprovals implements StandingService {
                 " ",
                 status.says(),
                 Text.of("standing.granted-so-far", String.join(", ", grantedSoFar)));
-    TermsText text = new TermsText(settings, terms, steps);
+    TermsText text = text(approval);
     return new StandingView(
         request.id(),
         terms.runbook(),
@@ -395,7 +455,10 @@ public final class StandingApprovals implements StandingService {
         request.person().name(),
         request.reason(),
         terms.until(),
-        text.sections(),
+        Stream.concat(
+                differences(approval, status.state(), text, board).stream(),
+                text.sections().stream())
+            .toList(),
         text.scripts(),
         approval.timesUsed(),
         approval.uses().reversed().stream()

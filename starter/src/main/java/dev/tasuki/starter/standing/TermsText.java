@@ -2,12 +2,15 @@ package dev.tasuki.starter.standing;
 
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.protocol.activity.SharedCall;
+import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.protocol.api.StandingView;
 import dev.tasuki.protocol.standing.StandingSettings;
+import dev.tasuki.runbook.definition.Schedule;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Undo;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.pinned.ActionFacts;
+import dev.tasuki.runbook.trigger.ScheduleTimes;
 import dev.tasuki.runs.standing.Loss;
 import dev.tasuki.runs.standing.StandingTerms;
 import dev.tasuki.runs.standing.ValueBound;
@@ -15,6 +18,7 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +33,10 @@ import java.util.stream.Stream;
 /**
  * Says what a standing approval fixes, what it lets vary, and what may be changed under it.
  *
- * @param steps empty if the runbook is no longer the one that it binds
+ * @param steps of the version that it binds; empty if that is neither loaded nor stored
  */
-record TermsText(StandingSettings settings, StandingTerms terms, Optional<GatedSteps> steps) {
+record TermsText(
+    StandingSettings settings, StandingTerms terms, Instant requested, Optional<GatedSteps> steps) {
   private static final Pattern STORED_DURATION =
       Pattern.compile("PT(?=\\d)(\\d{1,6}H)?(\\d{1,2}M)?(\\d{1,2}S)?");
   private static final String COMPUTED = "…";
@@ -176,14 +181,37 @@ record TermsText(StandingSettings settings, StandingTerms terms, Optional<GatedS
               terms.startedBy().substring(StandingTerms.BY_ALERT.length())),
           Text.of("standing.line.alerts", terms.alerts().inWords()));
     }
-    boolean useless =
-        steps.isPresent() && steps.get().scheduledValues().stream().noneMatch(this::allows);
-    return List.of(Text.of(useless ? "standing.line.no-schedule" : "standing.line.by-schedule"));
+    boolean useless = steps.isPresent() && steps.get().schedules(this::allows).isEmpty();
+    if (useless || steps.isEmpty()) {
+      return List.of(Text.of(useless ? "standing.line.no-schedule" : "standing.line.by-schedule"));
+    }
+    return steps.get().schedules(this::allows).stream().map(this::startedBy).toList();
+  }
+
+  private Text startedBy(Schedule when) {
+    return Text.of(
+        "standing.line.schedule",
+        when.cron(),
+        ScheduleTimes.of(when)
+            .next(requested)
+            .map(at -> ScheduleSummary.time(at, when.zone()))
+            .orElse(when.zone()));
+  }
+
+  /** What the requester has chosen and what it is bound to, without its end and the runbook. */
+  List<Text> allBounds() {
+    List<Text> lines = new ArrayList<>(bounds(true));
+    lines.addAll(bounds(false));
+    lines.addAll(limits());
+    lines.remove(Text.of("standing.line.until", terms.until()));
+    lines.add(Text.of("standing.line.alerts", terms.alerts().inWords()));
+    lines.add(Text.of("standing.line.risk", terms.risk().word()));
+    terms.bindings().forEach((name, digest) -> lines.add(binding(name, digest)));
+    return lines;
   }
 
   private boolean allows(Map<String, Object> values) {
-    return terms.parameters().entrySet().stream()
-        .allMatch(it -> it.getValue().allows(Optional.ofNullable(values.get(it.getKey()))));
+    return terms.whyOutside(values).isEmpty();
   }
 
   private List<Text> fixed() {

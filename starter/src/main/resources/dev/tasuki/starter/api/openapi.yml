@@ -513,7 +513,7 @@ paths:
   /api/v1/failures:
     get:
       operationId: listFailures
-      summary: What is broken now, as alerts and triages have found it within a day. Only for members
+      summary: What alerts and triages have found broken within a day, and the schedules that need attention. Only for members
       parameters:
         - { name: language, in: query, schema: { type: string, enum: [en, ja], default: en } }
       responses:
@@ -1737,6 +1737,7 @@ components:
         lastSuccess: { type: string, format: date-time }
         problem: { $ref: "#/components/schemas/ScheduleResult" }
         failures: { type: integer, format: int64 }
+        outlook: { $ref: "#/components/schemas/ScheduleOutlook" }
     ScheduleRequest:
       type: object
       additionalProperties: false
@@ -2062,6 +2063,7 @@ components:
         failures: { type: array, items: { $ref: "#/components/schemas/Failure" } }
         cut: { type: boolean }
         unheard: { type: array, items: { type: string } }
+        schedules: { type: array, items: { $ref: "#/components/schemas/ScheduleSummary" } }
     FindingSeries:
       type: object
       properties:
@@ -2173,6 +2175,8 @@ components:
         runbooks: { $ref: "#/components/schemas/ReloadChanges" }
         files: { $ref: "#/components/schemas/ReloadChanges" }
         origin: { type: string }
+        notes: { type: array, items: { type: string } }
+        noteTexts: { type: array, items: { $ref: "#/components/schemas/Text" } }
     ReloadChanges:
       type: object
       properties:
@@ -2239,3 +2243,9 @@ components:
         name: { type: string }
         size: { type: integer, format: int64 }
         digest: { type: string }
+    ScheduleOutlook:
+      type: object
+      properties:
+        needsAttention: { type: boolean }
+        message: { type: string }
+        messageText: { $ref: "#/components/schemas/Text" }

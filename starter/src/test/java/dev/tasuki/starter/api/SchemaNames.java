@@ -128,6 +128,7 @@ final class SchemaNames {
           entry(IncidentView.Signature.class, "IncidentSignature"),
           entry(IncidentEntry.class, "IncidentEntry"),
           entry(ScheduleSummary.class, "ScheduleSummary"),
+          entry(ScheduleSummary.Outlook.class, "ScheduleOutlook"),
           entry(ScheduleResult.class, "ScheduleResult"),
           entry(ScheduleRequest.class, "ScheduleRequest"),
           entry(ReadinessReport.class, "ReadinessReport"),

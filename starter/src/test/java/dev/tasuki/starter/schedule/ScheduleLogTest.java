@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ScheduleLogTest {
@@ -56,6 +58,30 @@ final class ScheduleLogTest {
 
   private void observe(int hour, long skipped) {
     observe(hour, skipped, false, Optional.empty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SKIP, held, will be skipped unless the run r1",
+    "SKIP, waiting, will be skipped unless the run r1",
+    "WAIT, held, will wait until the run r1",
+    "ALLOW, held,",
+    "SKIP, running,",
+    "SKIP, failed,"
+  })
+  void anOpenRunThatIsInTheWayOfTheNextStartIsNamed(
+      Schedule.Overlap overlap, String state, @Nullable String said) {
+    ScheduleLog log =
+        ScheduleLog.EMPTY.with(
+            new ScheduleResult(Instant.EPOCH, state, Optional.of("r1"), 1, Text.EMPTY));
+
+    Optional<String> blocked = ScheduleOutlooks.blocked(overlap, log).map(Text::english);
+
+    if (said == null) {
+      assertThat(blocked).isEmpty();
+    } else {
+      assertThat(blocked.orElseThrow()).contains(said);
+    }
   }
 
   @Test

@@ -12,10 +12,13 @@ import dev.tasuki.protocol.standing.ConfiguredStanding;
 import dev.tasuki.protocol.standing.StandingJudge;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.payload.PayloadFolder;
+import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.standing.ValueBound;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ResourceText;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,15 +97,86 @@ final class TermsBuilderTest {
 
   @Test
   void approversReadTheScriptThatItHasNoUndoAndThatNoScheduleKeepsTheBounds() throws IOException {
-    TermsBuilder builder = builder("\"parameters\": {\"days\": \"10..20\"}");
-    TermsText text =
-        new TermsText(builder.judge().settings(), builder.build(NOW), Optional.of(builder.steps()));
+    TermsText text = text("\"parameters\": {\"days\": \"10..20\"}");
     assertThat(text.scripts()).singleElement().asString().contains("-delete");
     assertThat(text.sections())
         .map(it -> it.title() + ": " + it.lines().getFirst())
         .anyMatch(
             it -> it.matches(".*cannot be undone: Delete old files .*host=app-1.*script=#1.*"))
         .anyMatch(it -> it.contains("It would cover no run"));
+  }
+
+  @Test
+  void approversReadWhenTheScheduleStartsItsRuns() throws IOException {
+    runbook = runbook.replace("0 3 1 7 *", "30 2 * * *").replace("UTC", "Asia/Tokyo");
+
+    assertThat(text("").sections().getFirst().lines())
+        .containsExactly(
+            "The schedule \"30 2 * * *\" starts the run, for example at 2027-01-02 02:30 Asia/Tokyo.");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          -delete | -print | prune.with.script was
+          0 3 1 7 * | 0 4 1 7 * | was "0 3 1 7 *", and is now "0 4 1 7 *"
+          default: 7 | default: 3 | Before: Parameter days: "7"
+          gate: Delete them? | 'gate: Delete them?\\n    timeout: 9m' | prune.timeout is new
+          set -eu | set -eu | Only its end differs
+          """)
+  void aRenewalNamesWhatWasEdited(String old, String edited, String said) throws IOException {
+    TermsText before = text("");
+    runbook = runbook.replace(old, edited.translateEscapes());
+
+    assertThat(differences(before, text(""))).contains(said);
+  }
+
+  @Test
+  void aRenewalNamesWiderBounds() throws IOException {
+    assertThat(differences(text(""), text("\"mostObjects\": 50")))
+        .containsSubsequence("Before: A run may change up to 5 ", "Now: A run may change up to 50 ")
+        .doesNotContain("Runner");
+  }
+
+  @Test
+  void aSecondEditFarDownALongScriptIsNotCutOff() throws IOException {
+    runbook = runbook.replace("set -eu", "set -eu" + "\n        echo waiting".repeat(50));
+    TermsText before = text("");
+    runbook = runbook.replace("set -eu", "set -e").replace("+$DAYS", "-$DAYS");
+
+    assertThat(differences(before, text("")))
+        .contains("Now: find \"/var/$AREA\" -mtime \"-$DAYS\" -delete");
+  }
+
+  @Test
+  void aVersionIsFoundByTheDigestInTheTermsAndOneThatIsMissingIsNotCalledTheSame()
+      throws IOException {
+    TermsText before = text("");
+    Optional<PayloadStore> store = Optional.of(new PayloadFolder(folder.resolve("store")));
+    new RequestedVersions(store).keep(before.steps().orElseThrow().runbook());
+    runbook = runbook.replace("-delete", "-print");
+    TermsText after = text("");
+
+    assertThat(new RequestedVersions(store).find(before.terms().definition()))
+        .map(PinnedRunbook::digest)
+        .contains(before.terms().definition());
+    assertThat(new RequestedVersions(store).find(after.terms().definition())).isEmpty();
+    assertThat(
+            differences(
+                new TermsText(before.settings(), before.terms(), NOW, Optional.empty()), after))
+        .contains("not available for a comparison");
+  }
+
+  private static String differences(TermsText before, TermsText after) {
+    return String.join("\n", Text.inEnglish(new TermsDifferences(before, after).lines()));
+  }
+
+  private TermsText text(String fields) throws IOException {
+    TermsBuilder builder = builder(fields);
+    return new TermsText(
+        builder.judge().settings(), builder.build(NOW), NOW, Optional.of(builder.steps()));
   }
 
   private TermsBuilder builder(String fields) throws IOException {

@@ -10,6 +10,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One line of {@code GET /api/v1/schedules}.
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param results the last ones, the newest first
  * @param problem the latest result that needed attention, until a later start succeeds
  * @param failures the number of starts that have needed attention since the last recovery
+ * @param outlook whether the next start will be skipped or will need a person
  */
 public record ScheduleSummary(
     String id,
@@ -38,7 +40,8 @@ public record ScheduleSummary(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ScheduleResult> results,
     Optional<Instant> lastSuccess,
     Optional<ScheduleResult> problem,
-    long failures) {
+    long failures,
+    Optional<Outlook> outlook) {
   public ScheduleSummary {
     noteText = Text.beside(note, noteText);
     results = List.copyOf(results);
@@ -46,7 +49,22 @@ public record ScheduleSummary(
 
   /** Whether it belongs in the inbox. Whoever has paused a schedule knows about it. */
   public boolean needsAttention() {
-    return state == State.REFUSED || (state != State.PAUSED && problem.isPresent());
+    return state == State.REFUSED
+        || (state != State.PAUSED && problem.isPresent())
+        || outlook.filter(Outlook::needsAttention).isPresent();
+  }
+
+  /** Whole sentences about what is wrong, and about the next start. */
+  public List<Text> warnings() {
+    return Stream.of(
+            note.isEmpty() ? problemInWords() : noteText, failuresInWords(), outlookInWords())
+        .filter(it -> !it.isEmpty())
+        .toList();
+  }
+
+  /** Empty if there is nothing to say about the next start. */
+  public Text outlookInWords() {
+    return outlook.map(Outlook::messageText).orElse(Text.EMPTY);
   }
 
   /** Its runbook, and its target if it has one. */
@@ -92,6 +110,17 @@ public record ScheduleSummary(
         lastSuccess
             .map(at -> Text.of("schedules.last-success", time(at)))
             .orElseGet(() -> Text.of("schedules.no-success")));
+  }
+
+  /**
+   * What is known about the next start.
+   *
+   * @param needsAttention whether it is meant to need nobody, and will not run that way
+   */
+  public record Outlook(boolean needsAttention, String message, @Beside Text messageText) {
+    public Outlook {
+      messageText = Text.beside(message, messageText);
+    }
   }
 
   /** How a schedule stands. */

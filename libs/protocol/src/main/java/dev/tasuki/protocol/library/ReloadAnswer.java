@@ -1,5 +1,7 @@
 package dev.tasuki.protocol.library;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +16,27 @@ import java.util.SortedMap;
  * @param runbooks by id; a runbook also changes with a script, block or guard that it uses
  * @param files of the team, with scripts
  * @param origin the commit or bundle that is in force now; absent for folders
+ * @param notes what the changes mean for standing approvals
  */
-public record ReloadAnswer(Changes runbooks, Changes files, Optional<String> origin) {
+public record ReloadAnswer(
+    Changes runbooks,
+    Changes files,
+    Optional<String> origin,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notes,
+    @Beside List<Text> noteTexts) {
+  public ReloadAnswer {
+    notes = List.copyOf(notes);
+    noteTexts = Text.beside(notes, noteTexts);
+  }
+
+  public ReloadAnswer(Changes runbooks, Changes files, Optional<String> origin) {
+    this(runbooks, files, origin, List.of(), List.of());
+  }
+
+  public ReloadAnswer noting(List<Text> texts) {
+    return new ReloadAnswer(runbooks, files, origin, Text.inEnglish(texts), texts);
+  }
+
   /** Names, sorted. */
   public record Changes(List<String> added, List<String> changed, List<String> removed) {
     public Changes {
@@ -49,6 +70,7 @@ public record ReloadAnswer(Changes runbooks, Changes files, Optional<String> ori
       lines.add(Text.of("branch.reload.nothing").in(language));
     }
     origin.ifPresent(it -> lines.add(Text.of("branch.reload.origin", it).in(language)));
+    noteTexts.forEach(it -> lines.add(it.in(language)));
     return lines;
   }
 

@@ -125,8 +125,7 @@ public record StandingApproval(
         || earlier.filter(use -> use.revision() != revision || !use.open()).isPresent()) {
       throw refused(Text.of("standing.outside.use-over"));
     }
-    if (earlier.isEmpty()
-        && uses.stream().filter(use -> counts(use, now)).count() >= terms().usesPerDay()) {
+    if (earlier.isEmpty() && isUsedUp(now)) {
       throw refused(Text.of("standing.outside.count", terms().usesPerDay()));
     }
     StandingUse use =
@@ -148,6 +147,11 @@ public record StandingApproval(
       throw refused(Text.of("standing.outside.objects", objects, terms().mostObjects()));
     }
     return with(use, now);
+  }
+
+  /** Whether as many runs as it allows have used it in the 24 hours before that time. */
+  public boolean isUsedUp(Instant at) {
+    return uses.stream().filter(use -> counts(use, at)).count() >= terms().usesPerDay();
   }
 
   private static boolean counts(StandingUse use, Instant now) {

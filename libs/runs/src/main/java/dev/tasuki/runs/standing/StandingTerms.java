@@ -8,6 +8,7 @@ import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -77,15 +78,16 @@ public record StandingTerms(
     if (start.occasion().filter(it -> it.drill() || it.restrictedTo().isPresent()).isPresent()) {
       return Optional.of(Text.of("standing.outside.occasion"));
     }
-    return Stream.concat(
-            outside("alert", alerts, start.alert().map(AlertOrigin::name)),
-            parameters.entrySet().stream()
-                .flatMap(
-                    it ->
-                        outside(
-                            it.getKey(),
-                            it.getValue(),
-                            Optional.ofNullable(start.parameters().get(it.getKey())))))
+    return outside("alert", alerts, start.alert().map(AlertOrigin::name))
+        .findFirst()
+        .or(() -> whyOutside(start.parameters()));
+  }
+
+  /** The bound that the parameters of a start do not keep, if any. */
+  public Optional<Text> whyOutside(Map<String, Object> values) {
+    return parameters.entrySet().stream()
+        .flatMap(
+            it -> outside(it.getKey(), it.getValue(), Optional.ofNullable(values.get(it.getKey()))))
         .findFirst();
   }
 

@@ -6,6 +6,8 @@ import dev.tasuki.incidents.text.IncidentText;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.OpenFailure;
 import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.protocol.api.ScheduleResult;
+import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.Lines;
@@ -13,11 +15,13 @@ import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.incident.IncidentMessages;
 import dev.tasuki.slack.run.FixReference;
 import dev.tasuki.starter.failure.OpenFailures;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -25,7 +29,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The top of the home: what is broken, open incidents, pauses and temporary measures. */
+/**
+ * The top of the home: what is broken, schedules, open incidents, pauses and temporary measures.
+ */
 record BrokenNow(
     RunService service,
     IncidentService incidents,
@@ -38,7 +44,7 @@ record BrokenNow(
   private static final int MOST_FAILURES = 8;
 
   private static final int MOST_FIXES = 2;
-  private static final int MOST_ROWS = 5;
+  private static final int MOST_ROWS = 4;
   private static final int LONGEST = 300;
 
   /** Begins to read all parts at once, since each may wait for a worker that does not answer. */
@@ -46,6 +52,7 @@ record BrokenNow(
     List<CompletableFuture<List<Block>>> parts =
         List.of(
             read(visit, "failures", () -> failures(visit)),
+            read(visit, "schedules", () -> schedules(visit)),
             read(visit, "incidents", () -> openIncidents(visit)),
             read(visit, "pauses", () -> pauses(visit)),
             CompletableFuture.completedFuture(measures(visit, open)));
@@ -121,6 +128,21 @@ record BrokenNow(
               HomeDialog.state(visit, failure.run())));
     }
     return String.join("\n", lines);
+  }
+
+  private List<Block> schedules(PersonRequest visit) {
+    List<Block> rows = new ArrayList<>();
+    for (ScheduleSummary schedule : service.schedulesNeedingAttention(visit.person())) {
+      String warnings = Text.join(" ", schedule.warnings()).in(visit.language());
+      String words =
+          "*"
+              + SlackText.line(schedule.subject(), LONGEST)
+              + "*\n"
+              + SlackText.said(warnings, 4 * LONGEST);
+      Optional<String> run = schedule.problem().flatMap(ScheduleResult::run);
+      rows.add(run.isPresent() ? HomeDialog.row(visit, run.get(), words) : Block.Section.of(words));
+    }
+    return part(visit, "dialog.home.schedules", rows);
   }
 
   private List<Block> openIncidents(PersonRequest visit) {

@@ -10,6 +10,7 @@ import dev.tasuki.protocol.api.RepeatedStart;
 import dev.tasuki.protocol.api.ReviewRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
@@ -67,6 +68,8 @@ public interface RunService {
 
   /** What is broken now. */
   OpenFailures.Found failures(Person person, Locale language);
+
+  List<ScheduleSummary> schedulesNeedingAttention(Person person);
 
   List<Pause> pauses(Person person);
 

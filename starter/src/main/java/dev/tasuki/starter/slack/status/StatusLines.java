@@ -109,7 +109,8 @@ public final class StatusLines {
         sentence(schedule.noteText()),
         sentence(schedule.problemInWords()),
         sentence(schedule.failuresInWords()),
-        sentence(schedule.resultsInWords()));
+        sentence(schedule.resultsInWords()),
+        SlackText.said(schedule.outlookInWords().in(language), 3 * SENTENCE));
   }
 
   private String alert(AlertEntry entry) {

@@ -209,7 +209,8 @@ final class ConsoleCommandsTest {
         List.of(),
         Optional.empty(),
         Optional.empty(),
-        0);
+        0,
+        Optional.empty());
   }
 
   private static Visit visit(Locale language) {

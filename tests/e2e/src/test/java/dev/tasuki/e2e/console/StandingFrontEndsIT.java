@@ -6,6 +6,7 @@ import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.e2e.Cli;
 import dev.tasuki.e2e.HistoryLines;
 import dev.tasuki.e2e.Recovery;
+import dev.tasuki.e2e.StandingApi;
 import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.StandingView;
@@ -25,6 +26,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -58,6 +61,20 @@ final class StandingFrontEndsIT {
       """
           .formatted(tokens(CLIENT), tokens(AGENT));
 
+  private static final String NIGHTLY =
+      """
+      runbook: nightly
+      owner: "@sre-oncall"
+      target: cluster
+      lock: nodes
+      triggers:
+        - { source: schedule, cron: "%s", zone: UTC, target: prod-a, start: execute }
+      steps:
+        - { id: aside, gate: Cordon it?, kubernetes.cordon: { node: node-30 } }
+      """
+          .formatted(
+              "30 %d * * *".formatted(LocalTime.now(ZoneOffset.UTC).plusHours(12).getHour()));
+
   @TempDir private static Path folder;
   @AutoClose private static Sandbox sandbox;
 
@@ -79,6 +96,7 @@ final class StandingFrontEndsIT {
     Path runbooks = Files.createDirectory(folder.resolve("runbooks"));
     Files.writeString(
         runbooks.resolve("announce.yaml"), ResourceText.of(Recovery.class, "announce.yaml"));
+    Files.writeString(runbooks.resolve("nightly.yaml"), NIGHTLY);
     sandbox = TestingTasuki.prepare(folder.resolve("sandbox"));
     String history = HistoryLines.of(sandbox, Instant.EPOCH, false, "history-1");
     sandbox.configure(
@@ -90,8 +108,11 @@ final class StandingFrontEndsIT {
                     .replaceFirst("(?m)^shipped: .*", "shipped: [pod-crashloop-recover]")
                     .replace("number: 1", "number: 2")
                     .replace(
+                        "  may:\n",
+                        "  may:\n    - { verbs: [execute], who: [\"schedule:nightly\"] }\n    - { verbs: [reload], who: [taro] }\n")
+                    .replace(
                         "\npolicy:\n",
-                        "\npolicy:\n  standing: [{ runbooks: [announce, pod-crashloop-recover], targets: [prod-a] }]\n")
+                        "\npolicy:\n  standing: [{ runbooks: [announce, nightly, pod-crashloop-recover], targets: [prod-a] }]\n")
                 + MORE);
     sandbox.slack().fake().waitLonger();
     sandbox.startApplications();
@@ -180,6 +201,42 @@ final class StandingFrontEndsIT {
     hanako.fill("reason", "too noisy").submit();
     hanako.awaitTold("too noisy");
     assertThat(show(id).state()).isEqualTo(StandingJudge.State.REVOKED);
+  }
+
+  @Test
+  void anEditThatOutdatesTheApprovalOfAScheduleShowsEverywhereUntilItsRenewalIsGranted()
+      throws Exception {
+    Cli second = new Cli(sandbox, DemoPerson.HANAKO);
+    assertThat(taro.say("schedules")).contains("needs a person").doesNotContain("attention");
+    String id =
+        found(
+            "sa-\\w+", taro.say("standing", "request", "nightly", "--target=prod-a", "--reason=x"));
+    grant(second, id);
+    mei.submit(mei.get("/console/standing/" + id).form("standing grant"));
+    assertThat(taro.say("schedules")).contains(id + " covers the next run");
+    assertThat(taro.say("failures")).doesNotContain("nightly");
+
+    Files.writeString(
+        folder.resolve("runbooks/nightly.yaml"), NIGHTLY.replace("node-30", "node-3"));
+    assertThat(taro.say("reload")).contains(id + " is outdated", "standing request " + id);
+    assertThat(
+            List.of(taro.say("schedules"), taro.say("failures"), mei.get("/console/status").text()))
+        .allSatisfy(it -> assertThat(it).contains("needs attention", id + " does not cover"));
+    String edit = "was \"node-30\", and is now \"node-3\"";
+    assertThat(taro.say("standing", "show", id)).contains(edit, "node=node-30");
+
+    String terms = taro.say("standing", "request", id, "--reason=again");
+    String renewal = found("sa-\\w+", terms);
+    assertThat(List.of(terms, mei.get("/console/standing/" + renewal).text()))
+        .allSatisfy(it -> assertThat(it).contains("It renews " + id, edit));
+    assertThat(taro.say("failures")).contains("standing grant " + renewal);
+    grant(second, renewal);
+    mei.submit(mei.get("/console/standing/" + renewal).form("standing grant"));
+    assertThat(taro.say("schedules")).contains(renewal + " covers").doesNotContain("attention");
+
+    new StandingApi(sandbox).revoke(id);
+    new StandingApi(sandbox).revoke(renewal);
+    assertThat(taro.say("schedules")).contains("needs a person").doesNotContain("attention");
   }
 
   @Test
