@@ -33,7 +33,7 @@ final class TerminalPageTest {
     root = CommandHelp.root(language);
     // These two have only the options that they inherit.
     common =
-        Stream.of(root.subcommand("failures"), root.subcommand("schedules").subcommand("plan"))
+        Stream.of(root.subcommand("reload"), root.subcommand("schedules").subcommand("plan"))
             .flatMap(command -> withoutHelp(command).stream())
             .map(this::row)
             .distinct()

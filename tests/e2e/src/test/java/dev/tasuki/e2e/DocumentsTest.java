@@ -51,6 +51,7 @@ final class DocumentsTest {
         "docs/write/git.md",
         "docs/write/http.md",
         "docs/write/kubernetes.md",
+        "docs/write/nightly.md",
         "docs/write/probes.md",
         "docs/write/rings.md",
         "docs/write/schedules.md",
