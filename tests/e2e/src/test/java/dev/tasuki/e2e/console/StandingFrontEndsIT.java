@@ -68,12 +68,10 @@ final class StandingFrontEndsIT {
       target: cluster
       lock: nodes
       triggers:
-        - { source: schedule, cron: "%s", zone: UTC, target: prod-a, start: execute }
+        - { source: schedule, cron: "30 HOUR * * *", zone: UTC, target: prod-a, start: execute }
       steps:
         - { id: aside, gate: Cordon it?, kubernetes.cordon: { node: node-30 } }
-      """
-          .formatted(
-              "30 %d * * *".formatted(LocalTime.now(ZoneOffset.UTC).plusHours(12).getHour()));
+      """;
 
   @TempDir private static Path folder;
   @AutoClose private static Sandbox sandbox;
@@ -96,7 +94,9 @@ final class StandingFrontEndsIT {
     Path runbooks = Files.createDirectory(folder.resolve("runbooks"));
     Files.writeString(
         runbooks.resolve("announce.yaml"), ResourceText.of(Recovery.class, "announce.yaml"));
-    Files.writeString(runbooks.resolve("nightly.yaml"), NIGHTLY);
+    int distantHour = LocalTime.now(ZoneOffset.UTC).plusHours(12).getHour();
+    Files.writeString(
+        runbooks.resolve("nightly.yaml"), NIGHTLY.replace("HOUR", Integer.toString(distantHour)));
     sandbox = TestingTasuki.prepare(folder.resolve("sandbox"));
     String history = HistoryLines.of(sandbox, Instant.EPOCH, false, "history-1");
     sandbox.configure(
@@ -216,8 +216,8 @@ final class StandingFrontEndsIT {
     assertThat(taro.say("schedules")).contains(id + " covers the next run");
     assertThat(taro.say("failures")).doesNotContain("nightly");
 
-    Files.writeString(
-        folder.resolve("runbooks/nightly.yaml"), NIGHTLY.replace("node-30", "node-3"));
+    Path file = folder.resolve("runbooks/nightly.yaml");
+    Files.writeString(file, Files.readString(file).replace("node-30", "node-3"));
     assertThat(taro.say("reload")).contains(id + " is outdated", "standing request " + id);
     assertThat(
             List.of(taro.say("schedules"), taro.say("failures"), mei.get("/console/status").text()))
