@@ -16,6 +16,7 @@ COPY plugins plugins
 RUN set -eu; \
     arguments() { \
       echo "--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true"; \
+      echo "-Djdk.virtualThreadScheduler.parallelism=256"; \
       echo "-Dtasuki.home=$PWD -cp $PWD/$(echo lib/"$1"-[0-9]*.jar):$(sed "s#lib/#$PWD/lib/#g" "lib/$1.classpath")"; \
       echo "$2"; \
     }; \

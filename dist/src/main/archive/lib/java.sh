@@ -117,7 +117,7 @@ command_line() {
   # No --enable-native-access: it would make the JVM start without its archived module graph.
   set -- -XX:TieredStopAtLevel=1 -Xss512k -Xmx256m -Xlog:disable -Xlog:all=off \
     -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 \
-    --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true $options \
+    --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true -Djdk.virtualThreadScheduler.parallelism=256 $options \
     "-Dtasuki.home=$home" "-Dtasuki.command=$called" -cp "$class_path" dev.tasuki.cli.Tasuki "$@"
   case "$options ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in
   *-agent* | *-javaagent*) archive="" ;; # Java fails if it is to write one beside an agent

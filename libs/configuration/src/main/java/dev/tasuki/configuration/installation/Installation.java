@@ -21,6 +21,13 @@ import java.util.regex.Pattern;
  */
 public final class Installation {
   /**
+   * A virtual thread that waits while it loads a class keeps its carrier. With one carrier for each
+   * core, a few of them leave none for the thread that they wait for, and the JVM stands still.
+   * Carriers are created only when they are needed. The launchers and the image set this too.
+   */
+  static final String CARRIERS = "-Djdk.virtualThreadScheduler.parallelism=256";
+
+  /**
    * Matches a Tasuki jar in a list that the build wrote, by its path in the checkout at build time.
    */
   private static final Pattern BUILT_HERE = Pattern.compile(".*/([^/]+)/target/([^/]+\\.jar)");
@@ -50,6 +57,7 @@ public final class Installation {
     }
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(CARRIERS);
     command.addAll(options);
     command.addAll(
         List.of(

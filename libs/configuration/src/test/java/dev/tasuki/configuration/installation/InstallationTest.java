@@ -66,6 +66,12 @@ class InstallationTest {
   }
 
   @Test
+  void aProgramGetsSpareCarriersUnlessItsOwnOptionsSayOtherwise() throws IOException {
+    assertThat(installed().command(Program.WORKER, List.of("-Xmx1g")))
+        .containsSubsequence(Installation.CARRIERS, "-Xmx1g");
+  }
+
+  @Test
   void anArchiveOfClassesIsThrownAwayWhenAnyJarIsBuiltAnew() throws IOException {
     Installation installation = installed();
     Map<String, String> environment = Map.of("HOME", folder.resolve("home").toString());
