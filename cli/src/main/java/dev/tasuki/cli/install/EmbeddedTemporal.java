@@ -22,6 +22,11 @@ public record EmbeddedTemporal(Path database, String namespace, int port) {
       List.of(
           "system.namespaceCacheRefreshInterval=\"10s\"",
           "frontend.WorkerHeartbeatsEnabled=false",
+          // Its own housekeeping has few tasks. It accepts no fewer pollers than these.
+          "worker.ScannerMaxConcurrentActivityTaskPollers=1",
+          "worker.ScannerMaxConcurrentWorkflowTaskPollers=2",
+          "worker.ParentCloseMaxConcurrentActivityTaskPollers=1",
+          "worker.ParentCloseMaxConcurrentWorkflowTaskPollers=2",
           // By default no timer is shorter than a second, to allow for the clocks of other
           // machines.
           "history.timerProcessorMaxTimeShift=\"100ms\"");
