@@ -99,7 +99,8 @@ command_line() {
   shift 3
   case $command in
   worker | starter | up) options="" ;; # the options are for what these start
-  server) options="-Xms8m -Xmn2m -XX:-ShrinkHeapInSteps -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=20 -XX:SoftRefLRUPolicyMSPerMB=0 -XX:TrimNativeHeapInterval=30000" ;; # likewise, and it only watches them
+  # With the same object headers as its worker, it shares the pages of Java's own classes with it.
+  server) options="-Xms8m -Xmn2m -XX:+UseCompactObjectHeaders -XX:-ShrinkHeapInSteps -XX:MinHeapFreeRatio=2 -XX:MaxHeapFreeRatio=5 -XX:MarkSweepDeadRatio=0 -XX:SoftRefLRUPolicyMSPerMB=0 -XX:TrimNativeHeapInterval=30000" ;; # likewise, and it only watches them
   audit) archive=${archive%.jsa}-audit.jsa ;; # it shares few classes with the commands on runbooks
   abort | answer | approve | deny | done | locks | open | pause | plan | resume | retry | runs | show | skip | start | undo)
     archive=${archive%.jsa}-client.jsa ;; # nor do those that only ask the starter
