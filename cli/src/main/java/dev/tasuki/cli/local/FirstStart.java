@@ -96,10 +96,14 @@ record FirstStart(
     refuseErrors(
         SingleFiles.check(List.of(file.source()), local.runbooks(), Optional.of(local)),
         file.source());
-    services.awaitReady();
-    given.upload(services.api());
-    PlanAnswer plan = services.api().post("plans", run.start(), PlanAnswer.class).value();
+    PlanAnswer plan =
+        services.askEarly(
+            api -> {
+              given.upload(api);
+              return api.post("plans", run.start(), PlanAnswer.class).value();
+            });
     report.plan(run, plan, beside, slackActions(runbook));
+    services.awaitReady();
     if (terminal.interactive()) {
       // The plan may have pushed the first notice off the screen.
       earlier.ifPresent(report::startsAnew);

@@ -11,6 +11,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.ClassArchive;
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.JavaOptions;
+import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.configuration.local.LocalRun;
 import dev.tasuki.configuration.outbound.Outbound;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The Temporal, the worker and the starter of one run. They die with the command, so that nothing
@@ -61,8 +63,13 @@ final class LocalServices implements AutoCloseable {
   private final Installation installation;
   private final Supervisor supervisor = new Supervisor(InstantSource.system());
   private Optional<Launched> launched = Optional.empty();
+  private boolean retentionIsSet;
 
-  private record Launched(TasukiConfiguration configuration, TemporalProgram program, Api api) {}
+  private record Launched(
+      TasukiConfiguration configuration,
+      EmbeddedTemporal temporal,
+      TemporalProgram program,
+      Api api) {}
 
   LocalServices(RunFileCommand command, RunFolder folder) {
     this.command = command;
@@ -74,32 +81,60 @@ final class LocalServices implements AutoCloseable {
   /** Starts all three without waiting, and returns their configuration. */
   TasukiConfiguration launch(SavedRun run, boolean aborting)
       throws IOException, InterruptedException {
-    TasukiConfiguration configuration = settings.write(run, aborting);
+    int port = Ports.free();
+    LocalRun local = settings.write(run, aborting, port);
     Path database = folder.resolve(DATABASE);
     TemporalProgram program =
         TemporalProgram.choose(TemporalProgram.candidates(installation.home(), command), database);
     program.recordFor(database);
-    EmbeddedTemporal temporal = EmbeddedTemporal.of(configuration).orElseThrow();
+    EmbeddedTemporal temporal = new EmbeddedTemporal(database, LocalSettings.NAMESPACE, port);
     supervisor.start(TEMPORAL, () -> logged(TEMPORAL, temporal.server(program)));
     supervisor.start(SERVICES, () -> logged(SERVICES, builder(run.target())));
+    // The first reading is slow, so the parts start meanwhile.
+    TasukiConfiguration configuration = settings.read(local);
     URI starter = URI.create("http://127.0.0.1:" + configuration.starter().port() + "/");
     Api api = new Api(starter, settings.token(), Outbound.of(Map.of()), command.language());
-    launched = Optional.of(new Launched(configuration, program, api));
+    launched = Optional.of(new Launched(configuration, temporal, program, api));
     return configuration;
   }
 
+  /** Asks the starter while the worker is still starting. The request must be safe to repeat. */
+  <T> T askEarly(Function<Api, T> request) throws IOException, InterruptedException {
+    await(List.of(configuration().starter().managementPort()));
+    try {
+      return request.apply(api());
+    } catch (CliException e) {
+      if (e.code() != ExitCode.CANNOT_REACH) {
+        throw e;
+      }
+      // A worker that cannot start takes the starter with it, and this says why.
+      awaitReady();
+      return request.apply(api());
+    }
+  }
+
   void awaitReady() throws IOException, InterruptedException {
+    await(
+        List.of(
+            configuration().worker().managementPort(), configuration().starter().managementPort()));
+    ClassArchive.confirm();
+  }
+
+  private void await(List<Integer> managementPorts) throws IOException, InterruptedException {
     Launched all = launched.orElseThrow();
-    EmbeddedTemporal temporal = EmbeddedTemporal.of(all.configuration()).orElseThrow();
     LoadAwareDeadline deadline = LoadAwareDeadline.after(TO_START);
-    while (!temporal.listens() || !temporal.setRetention(all.program())) {
+    while (!retentionIsSet
+        && !(all.temporal().listens() && all.temporal().setRetention(all.program()))) {
       pauseFor(TEMPORAL, deadline);
     }
-    while (!isReady(all.configuration().worker().managementPort())
-        || !isReady(all.configuration().starter().managementPort())) {
+    retentionIsSet = true;
+    while (!managementPorts.stream().allMatch(LocalServices::isReady)) {
       pauseFor(SERVICES, deadline);
     }
-    ClassArchive.confirm();
+  }
+
+  private TasukiConfiguration configuration() {
+    return launched.orElseThrow().configuration();
   }
 
   Api api() {

@@ -21,6 +21,7 @@ import java.util.Optional;
 
 /** Writes the settings of a run's worker and starter, anew for each command. */
 record LocalSettings(RunFileCommand command, RunFolder folder) {
+  static final String NAMESPACE = "default";
   private static final String MEMBER = "user";
 
   Path generatedFile() {
@@ -35,8 +36,8 @@ record LocalSettings(RunFileCommand command, RunFolder folder) {
     return Files.readString(secrets().token(MEMBER)).strip();
   }
 
-  /** Writes both files, and returns what the worker and the starter will make of them. */
-  TasukiConfiguration write(SavedRun run, boolean aborting) throws IOException {
+  /** Writes both files, and returns what the second holds. */
+  LocalRun write(SavedRun run, boolean aborting, int temporalPort) throws IOException {
     LocalRun local =
         new LocalRun(
             run.user(),
@@ -52,8 +53,14 @@ record LocalSettings(RunFileCommand command, RunFolder folder) {
       SecretFile.folder(folder.resolve(name));
     }
     SecretFile.replace(
-        generatedFile(), secrets().entries(MEMBER).apply(new EditedYaml(generated())).text());
+        generatedFile(),
+        secrets().entries(MEMBER).apply(new EditedYaml(generated(temporalPort))).text());
     SecretFile.replace(localFile(), Json.write(local));
+    return local;
+  }
+
+  /** What the worker and the starter make of them. */
+  TasukiConfiguration read(LocalRun local) {
     return command
         .terminal()
         .valid(LocalConfiguration.load(local, generatedFile(), command.terminal().environment()));
@@ -63,11 +70,11 @@ record LocalSettings(RunFileCommand command, RunFolder folder) {
     return FirstSecrets.beside(generatedFile(), command.terminal());
   }
 
-  private String generated() {
+  private String generated(int temporalPort) {
     return """
       language: %s
       zone: %s
-      temporal: { address: "127.0.0.1:%d", namespace: default, database: %s }
+      temporal: { address: "127.0.0.1:%d", namespace: %s, database: %s }
       starter: { port: %d, management-port: %d }
       worker: { management-port: %d }
       shipped: []
@@ -82,7 +89,8 @@ record LocalSettings(RunFileCommand command, RunFolder folder) {
         .formatted(
             command.language().getLanguage(),
             EditedYaml.flow(command.terminal().zone().getId()),
-            Ports.free(),
+            temporalPort,
+            NAMESPACE,
             LocalServices.DATABASE,
             Ports.free(),
             Ports.free(),
