@@ -10,15 +10,12 @@ for _name in all aot_cache archive built called class_path classes code command 
   eval "[ -z \"\${$_name+set}\" ]" || keep_for_scripts "$_name"
 done
 
-# Java takes the encoding of paths and texts from the locale, and knows only ASCII where none is set.
-# A locale that this machine has not is the same to it as none. The language of the messages stays.
-case $(locale charmap 2>/dev/null || echo unknown),${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
-ANSI_X3.4-1968,* | US-ASCII,* | unknown,C | unknown,POSIX)
-  for _name in LC_ALL LC_CTYPE LC_MESSAGES; do keep_for_scripts "$_name"; done
-  [ -z "${LC_ALL:-}" ] || export LC_MESSAGES="$LC_ALL"
-  unset LC_ALL
-  export LC_CTYPE=C.UTF-8
-  ;;
+# Java takes the encoding of paths and texts from the locale. It knows only ASCII if none is set, or if this machine
+# lacks the locale of any category, which "locale" reports by naming LC_ALL. TerminalLanguage reads the copy.
+_locale=${LC_ALL:-${LC_CTYPE:-${LANG:-C}}}
+case $(locale charmap 2>&1 || echo unknown),$_locale in
+*ANSI_X3.4-1968,* | *US-ASCII,* | *unknown,C | *unknown,POSIX) keep_for_scripts LC_ALL && export LC_ALL=C.UTF-8 ;;
+*LC_ALL*) keep_for_scripts LC_ALL && export LC_ALL="$_locale" ;;
 esac
 
 major() { # of the Java in $1, from its release file: no JVM is started for it
