@@ -85,7 +85,11 @@ public final class RunnerAccess {
    */
   public void checkApproved(RunnerGrant grant, ScriptInput input, Attempt attempt) {
     if (attempt.proven().approvers().isEmpty()) {
-      new RunnerRules(grant.runner()).checkUngated(input.code().digest());
+      RunnerRules rules = new RunnerRules(grant.runner());
+      if (input instanceof ReadScript.Input) {
+        rules.checkUngatedRead(grant.identity());
+      }
+      rules.checkUngated(input.code().digest());
     }
   }
 

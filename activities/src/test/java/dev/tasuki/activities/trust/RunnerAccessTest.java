@@ -207,4 +207,40 @@ class RunnerAccessTest {
     file = FILE.replace("hosts: [app-1]", "ec2-tags: { Role: app }");
     assertThatThrownBy(this::read).hasMessageContainingAll("shared", "not marked for drills");
   }
+
+  private void optIn(boolean withReader) {
+    file = FILE.replace("key: env:A", "key: env:A, approved-reads: true");
+    file = withReader ? file : file.replaceFirst(" +look: .*\n", "");
+  }
+
+  @Test
+  void anApprovedReadGetsAChangingIdentityOnlyIfThatHasOptedIn() {
+    file = FILE.replaceFirst(" +look: .*\n", "");
+    assertThatThrownBy(this::read).hasMessageContainingAll("approved-reads: true", "of its own");
+
+    optIn(false);
+    assertThat(read().identity().name()).isEqualTo("deploy");
+  }
+
+  @Test
+  void aReadingIdentityIsPreferredUnlessTheStepNamesTheOther() {
+    optIn(true);
+    assertThat(read().identity().name()).isEqualTo("look");
+    with.put("identity", "deploy");
+    assertThat(read().identity().name()).isEqualTo("deploy");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, ungated: [%s]", "false, ungated: [%s]", "false, trust-runbook-authors: true"})
+  void withoutApproversNoReadGetsAChangingIdentity(boolean withReader, String allowance) {
+    optIn(withReader);
+    if (withReader) {
+      with.put("identity", "deploy");
+    }
+    String digest = Inputs.decode(ReadScript.CONTRACT, with).code().digest();
+    file = file.replace("ungated: []", allowance.replace("%s", digest));
+    approvers = List.of();
+
+    assertThatThrownBy(this::read).hasMessageContaining("only with an approval");
+  }
 }

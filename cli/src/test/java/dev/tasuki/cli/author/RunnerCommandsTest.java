@@ -280,4 +280,42 @@ final class RunnerCommandsTest {
         .contains("only in the namespace shop", "pods/exec", "the step free");
     assertThat(run("allow", "tidy", "--cluster=other").err).contains("runners.web.targets");
   }
+
+  @Test
+  void aReadUnderAChangingIdentityNeedsAGateEvenIfItIsListed() throws IOException {
+    write("tasuki.yml", SETTINGS.replace("env:KEY, reads:", "env:KEY, approved-reads:"));
+    assertThat(run("check").out).contains("TSK427", "only with an approval", "of its own");
+
+    write("own/tidy.yaml", TIDY.replace("- id: free\n", "- id: free\n    gate: Look?\n"));
+    assertThat(run("check").out).startsWith("1 runbook, no problems");
+  }
+
+  @Test
+  void anIdentityCannotBothOnlyReadAndHaveApprovedReads() throws IOException {
+    write("tasuki.yml", SETTINGS.replace("env:KEY,", "env:KEY, approved-reads: true,"));
+
+    CommandRun check = run("check");
+
+    assertThat(check.out + check.err).contains("TSK220", "cannot be used together");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          127.1.0.1:2222 | [127.1.0.1:2222]
+          localhost | [app-2, localhost]
+          ${target.name} | [app-1, "[::1]"]
+          app-1 | [app-1], jump: { host: 127.0.0.1 }
+          """)
+  void aHostAtALoopbackAddressNeedsItsSetting(String host, String hosts) throws IOException {
+    String settings = SETTINGS.replace("[app-1, app-2]", hosts);
+    write("own/tidy.yaml", TIDY.replace("app-1", "'" + host + "'"));
+    write("tasuki.yml", settings);
+    assertThat(run("check").out).containsOnlyOnce("outbound.allow-loopback");
+
+    write("tasuki.yml", settings + "outbound: { allow-loopback: true }\n");
+    assertThat(run("check").out).startsWith("1 runbook, no problems");
+  }
 }

@@ -268,7 +268,7 @@ public final class LocalConfiguration {
       identities.put(
           name,
           new RunnerIdentity(
-              name, reads, names, Optional.empty(), Optional.empty(), Optional.empty()));
+              name, reads, false, names, Optional.empty(), Optional.empty(), Optional.empty()));
     }
     return new Runner(
         place.key(), place, identities, secrets, run.runbooks(), List.of(), List.of(), true);

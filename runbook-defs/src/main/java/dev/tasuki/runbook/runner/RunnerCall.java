@@ -52,7 +52,7 @@ public record RunnerCall(
   }
 
   /** Absent if the input is left out, or has an expression. */
-  Optional<String> literal(String input) {
+  public Optional<String> literal(String input) {
     return Optional.ofNullable(with.get(input)).flatMap(RunnerCall::literalText);
   }
 

@@ -40,12 +40,7 @@ public final class RunnerRefusals {
     if (!ScriptRules.applyTo(call.action())) {
       return;
     }
-    check(
-        "identity",
-        () ->
-            checkSecrets(
-                rules,
-                rules.identity(call.literal("identity"), call.action().equals(ReadScript.NAME))));
+    boolean hasIdentity = check("identity", () -> checkIdentity(rules));
     RunnerRules.PLACE_INPUTS.stream()
         .filter(call.with()::containsKey)
         .forEach(input -> check(input, () -> rules.checkApplies(input)));
@@ -67,7 +62,19 @@ public final class RunnerRefusals {
                               "container",
                               () -> rules.container(workload, call.literal("container")))));
     }
-    call.ungatedDigest().ifPresent(digest -> check("script", () -> rules.checkUngated(digest)));
+    // A listed digest is of no use to a script that has no identity.
+    if (hasIdentity) {
+      call.ungatedDigest().ifPresent(digest -> check("script", () -> rules.checkUngated(digest)));
+    }
+  }
+
+  private void checkIdentity(RunnerRules rules) {
+    boolean reads = call.action().equals(ReadScript.NAME);
+    RunnerIdentity identity = rules.identity(call.literal("identity"), reads);
+    checkSecrets(rules, identity);
+    if (reads && !call.gated()) {
+      rules.checkUngatedRead(identity);
+    }
   }
 
   private void checkSecrets(RunnerRules rules, RunnerIdentity identity) {
@@ -83,11 +90,13 @@ public final class RunnerRefusals {
     }
   }
 
-  private void check(String input, Runnable rule) {
+  private boolean check(String input, Runnable rule) {
     try {
       rule.run();
+      return true;
     } catch (RunbookException refused) {
       found.add(new AtInput(call.with().containsKey(input) ? input : "runner", refused.text()));
+      return false;
     }
   }
 }

@@ -72,6 +72,9 @@ public final class ScriptHandler<I extends Record & ScriptInput>
                   .toList()));
       List<Text> effects =
           new ArrayList<>(List.of(Text.of("execution.effect", place.place(), place.identity())));
+      if (session.readsUnderChangingIdentity()) {
+        effects.add(Text.of("execution.read-can-change", place.identity()));
+      }
       // It is no failure yet, since an earlier step may install the tool.
       session
           .place

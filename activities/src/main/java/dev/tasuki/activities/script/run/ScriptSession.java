@@ -13,6 +13,7 @@ import dev.tasuki.activities.script.secret.SecretMask;
 import dev.tasuki.activities.script.secret.StepSecrets;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.answer.CredentialMasking;
+import dev.tasuki.catalogue.script.ReadScript;
 import dev.tasuki.catalogue.script.ScriptInput;
 import dev.tasuki.configuration.runner.JobRunner;
 import dev.tasuki.configuration.runner.LocalRunner;
@@ -123,6 +124,10 @@ final class ScriptSession implements AutoCloseable {
     Map<String, String> details = new LinkedHashMap<>(description.details());
     grant.runner().place().encoding().ifPresent(name -> details.put("encoding", name));
     return details;
+  }
+
+  boolean readsUnderChangingIdentity() {
+    return input instanceof ReadScript.Input && !grant.identity().reads();
   }
 
   void checkApproved() {

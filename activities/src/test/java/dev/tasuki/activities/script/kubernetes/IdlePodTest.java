@@ -117,6 +117,7 @@ class IdlePodTest {
                               new RunnerIdentity(
                                   "admin",
                                   false,
+                                  false,
                                   List.of(),
                                   Optional.empty(),
                                   Optional.empty(),

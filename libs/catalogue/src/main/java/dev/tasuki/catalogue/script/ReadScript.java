@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * {@code script.read}: runs a script under a runner's reading identity. Unlike other reads it has
- * approval facts, so a gate around it shows it and binds it.
+ * {@code script.read}: runs a script under a runner's reading identity, or under one with {@code
+ * approved-reads}. Unlike other reads it has approval facts, so a gate around it shows it and binds
+ * it.
  */
 public final class ReadScript {
   public static final String NAME = "script.read";

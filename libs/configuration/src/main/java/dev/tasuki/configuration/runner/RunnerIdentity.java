@@ -7,6 +7,8 @@ import java.util.Optional;
  * An identity under which a runner's scripts run.
  *
  * @param reads whether the operator declares that it cannot change anything
+ * @param approvedReads whether a {@code script.read} that an approval covers may run under it,
+ *     although it can make changes
  * @param secrets the names of the runner's secrets that its scripts may get
  * @param login present exactly for SSH
  * @param runAs the user to switch to: {@code sudo} for SSH, and {@code run-as} for Systems Manager,
@@ -16,6 +18,7 @@ import java.util.Optional;
 public record RunnerIdentity(
     String name,
     boolean reads,
+    boolean approvedReads,
     List<String> secrets,
     Optional<SshRunner.Login> login,
     Optional<String> runAs,

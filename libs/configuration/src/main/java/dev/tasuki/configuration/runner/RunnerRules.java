@@ -55,13 +55,22 @@ public record RunnerRules(Runner runner) {
     }
   }
 
-  /** Returns the named identity, or else the only one that fits the kind of script. */
+  /**
+   * Returns the named identity, or else the only one that fits the kind of script. A reading script
+   * gets a changing identity only by its name, or if the runner has no reading one.
+   */
   public RunnerIdentity identity(Optional<String> name, boolean reads) {
     if (reads && runner.place().hasApplicationIdentity()) {
       throw refused(Text.of("runner.read.in-application", runner.name()));
     }
     List<RunnerIdentity> fitting =
         runner.identities().values().stream().filter(one -> one.reads() == reads).toList();
+    if (reads && (name.isPresent() || fitting.isEmpty())) {
+      fitting =
+          runner.identities().values().stream()
+              .filter(one -> one.reads() || one.approvedReads())
+              .toList();
+    }
     if (fitting.isEmpty()) {
       throw refused(
           reads
@@ -204,6 +213,13 @@ public record RunnerRules(Runner runner) {
   public void checkCarriesFiles() {
     if (runner.place() instanceof SsmRunner) {
       throw refused(Text.of("runner.carries-no-files", runner.name()));
+    }
+  }
+
+  /** Checks that a reading script may have this identity although nobody has approved it. */
+  public void checkUngatedRead(RunnerIdentity identity) {
+    if (!identity.reads()) {
+      throw refused(Text.of("runner.read.unapproved", runner.name(), identity.name()));
     }
   }
 

@@ -128,6 +128,7 @@ public final class RunnersReader {
         new RunnerIdentity(
             RunnerIdentity.DEFAULT,
             false,
+            false,
             secrets,
             Optional.empty(),
             Optional.empty(),
@@ -138,6 +139,13 @@ public final class RunnersReader {
   private static RunnerIdentity identity(
       String name, RunnerPlace place, List<String> declaredSecrets, Binder in) {
     boolean reads = in.yaml().bool("reads").orElse(false);
+    boolean approvedReads = in.yaml().bool("approved-reads").orElse(false);
+    if (reads && approvedReads) {
+      in.refuse(
+          "approved-reads",
+          Text.of("runner.keys.several", "reads", "approved-reads"),
+          Text.of("runner.approved-reads.hint"));
+    }
     // A password is an identity too, so a reading identity gets only the secrets that it lists.
     List<String> secrets =
         in.has("secrets") || in.isBlank("secrets", "[]") || reads
@@ -152,6 +160,7 @@ public final class RunnersReader {
           new RunnerIdentity(
               name,
               reads,
+              approvedReads,
               secrets,
               Optional.of(HostRunnerReader.login(in)),
               in.value("sudo", HostRunnerReader.USER),
@@ -160,6 +169,7 @@ public final class RunnersReader {
           new RunnerIdentity(
               name,
               reads,
+              approvedReads,
               secrets,
               Optional.empty(),
               in.required("run-as", HostRunnerReader.USER),
@@ -168,6 +178,7 @@ public final class RunnersReader {
           new RunnerIdentity(
               name,
               reads,
+              approvedReads,
               secrets,
               Optional.empty(),
               none,

@@ -13,6 +13,7 @@ import dev.tasuki.values.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +30,11 @@ final class RunnerBinding {
     RunnerBinding binding = new RunnerBinding();
     binding.parts.add(runner.place().key());
     binding.add("identities", runner.identities().values().stream().map(RunnerBinding::identity));
+    // With that key, the kinds of the identities decide which of them gets a reading script.
+    if (runner.identities().values().stream().anyMatch(RunnerIdentity::approvedReads)) {
+      binding.add("approved-reads", names(runner, RunnerIdentity::approvedReads));
+      binding.add("reads", names(runner, RunnerIdentity::reads));
+    }
     binding.add("encoding", runner.place().encoding().stream());
     binding.addPlace(runner.place());
     return String.join("; ", binding.parts);
@@ -60,6 +66,10 @@ final class RunnerBinding {
                   .map(it -> it.namespace() + "/" + it.reference() + " " + it.containers()));
       case LocalRunner _, UserSshRunner _ -> {}
     }
+  }
+
+  private static Stream<String> names(Runner runner, Predicate<RunnerIdentity> kind) {
+    return runner.identities().values().stream().filter(kind).map(RunnerIdentity::name);
   }
 
   private static String identity(RunnerIdentity identity) {

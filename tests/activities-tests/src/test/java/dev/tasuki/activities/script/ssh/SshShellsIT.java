@@ -458,7 +458,8 @@ final class SshShellsIT {
     SshRunner runner =
         new SshRunner(List.of(), new TreeMap<>(), 22, knownHosts, jump, Optional.empty());
     RunnerIdentity identity =
-        new RunnerIdentity("test", false, List.of(), Optional.of(login), sudo, Optional.empty());
+        new RunnerIdentity(
+            "test", false, false, List.of(), Optional.of(login), sudo, Optional.empty());
     return shells
         .open(runner, identity, () -> host)
         .run((program + "\nexit\n").getBytes(UTF_8), timeout, beforeSending);

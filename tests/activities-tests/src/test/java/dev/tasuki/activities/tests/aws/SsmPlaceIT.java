@@ -258,7 +258,7 @@ class SsmPlaceIT {
             Optional.of(home.resolve("state").toString()));
     RunnerIdentity identity =
         new RunnerIdentity(
-            "app", reads, List.of(), Optional.empty(), Optional.of(user), Optional.empty());
+            "app", reads, false, List.of(), Optional.empty(), Optional.of(user), Optional.empty());
     Runner runner =
         new Runner(
             "hosts",
