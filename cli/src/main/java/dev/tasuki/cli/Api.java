@@ -34,15 +34,19 @@ public final class Api {
 
   private final URI base;
   private final String token;
+  private final Optional<Text> tokenAdvice;
   private final Locale language;
   private final HttpClient client;
   private final Outbound outbound;
 
-  public Api(URI base, String token, Outbound outbound, Locale language) {
+  /** The advice is shown if the starter does not accept the token. */
+  public Api(
+      URI base, String token, Optional<Text> tokenAdvice, Outbound outbound, Locale language) {
     this.outbound = outbound;
     this.client = outbound.http(CONNECT);
     this.base = base;
     this.token = token;
+    this.tokenAdvice = tokenAdvice;
     this.language = language;
   }
 
@@ -191,6 +195,9 @@ public final class Api {
                         .orElse(detail.english())));
     for (Text line : problem.get().differenceTexts()) {
       message.append("\n  ").append(TerminalText.line(line.in(language)));
+    }
+    if (error.equals(Optional.of(RunbookError.UNAUTHENTICATED))) {
+      tokenAdvice.ifPresent(advice -> message.append("\n  ").append(advice.in(language)));
     }
     return new CliException(code, message.toString());
   }

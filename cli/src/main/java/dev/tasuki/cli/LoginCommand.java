@@ -26,7 +26,12 @@ final class LoginCommand extends ServerCommand {
 
   @Override
   public ExitCode execute() throws IOException, InterruptedException {
-    Path file = (credentials != null ? credentials : terminal().credentialsFile()).toAbsolutePath();
+    Path file =
+        (credentials != null
+                ? credentials
+                : UserToken.defaultFile(
+                    terminal(), terminal().configurationFile(Optional.empty()), base()))
+            .toAbsolutePath();
     if (Files.exists(file) && !Files.readString(file).startsWith(SessionAnswer.PREFIX)) {
       throw new CliException(ExitCode.NO, text("cli.login.taken", file));
     }

@@ -5,12 +5,10 @@ import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.LocalTimes;
-import java.io.IOException;
+import dev.tasuki.values.message.Text;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -27,7 +25,7 @@ import picocli.CommandLine.Option;
 
 /** A command that talks to the starter. */
 public abstract class ServerCommand extends OutputCommand {
-  private static final String DEFAULT_SERVER = "http://localhost:8080";
+  public static final String DEFAULT_SERVER = "http://localhost:8080";
   private static final Pattern DIGEST = Pattern.compile("(?:sha256:)?([0-9a-f]{8,64})");
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm z", Locale.ENGLISH);
@@ -43,17 +41,31 @@ public abstract class ServerCommand extends OutputCommand {
       names = "--credentials",
       paramLabel = "FILE",
       description =
-          "A token file that only its owner can read. Default: TASUKI_TOKEN, then ~/.config/tasuki/credentials.")
+          "A token file that only its owner can read. Default: TASUKI_TOKEN, then secrets/credentials beside tasuki.yml if the starter is on this machine, then ~/.config/tasuki/credentials.")
   @Nullable Path credentials;
 
   private final List<Api> opened = new ArrayList<>();
 
   public final Api api() {
-    return api(base(), token());
+    URI base = base();
+    UserToken token =
+        new UserToken(
+            terminal(),
+            Optional.ofNullable(credentials),
+            terminal().configurationFile(Optional.empty()),
+            base);
+    if (credentials == null && !token.exists()) {
+      throw wrongUsage("cli.token.none", token.source());
+    }
+    return api(base, token.read(), Optional.of(token.advice()));
   }
 
   final Api api(URI base, String token) {
-    opened.add(new Api(base, token, CommandOutbound.of(terminal()), language()));
+    return api(base, token, Optional.empty());
+  }
+
+  private Api api(URI base, String token, Optional<Text> advice) {
+    opened.add(new Api(base, token, advice, CommandOutbound.of(terminal()), language()));
     return opened.getLast();
   }
 
@@ -124,38 +136,10 @@ public abstract class ServerCommand extends OutputCommand {
     return TIME.format(LocalTimes.at(at, terminal().zone()));
   }
 
-  private String token() {
-    if (credentials != null) {
-      return fromFile(credentials);
-    }
-    Optional<String> variable = terminal().variable("TASUKI_TOKEN");
-    if (variable.isPresent()) {
-      return variable.get().strip();
-    }
-    Path file = terminal().credentialsFile();
-    if (!Files.exists(file)) {
-      throw wrongUsage("cli.token.none", file);
-    }
-    return fromFile(file);
-  }
-
-  private String fromFile(Path file) {
-    try {
-      if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-        for (PosixFilePermission permission : Files.getPosixFilePermissions(file)) {
-          if (!permission.name().startsWith("OWNER_")) {
-            throw new CliException(ExitCode.NO, text("cli.token.open", file));
-          }
-        }
-      }
-      String token = Files.readString(file).strip();
-      if (token.isEmpty() || token.lines().count() != 1) {
-        throw new CliException(ExitCode.NO, text("cli.token.shape", file));
-      }
-      return token;
-    } catch (IOException e) {
-      throw new CliException(ExitCode.NO, text("cli.token.unreadable", file), e);
-    }
+  /** The options that a suggested command needs to reach the same starter as the same user. */
+  public final String connectionOptions() {
+    return (server == null ? "" : " --server " + ShellWord.of(server))
+        + (credentials == null ? "" : " --credentials " + ShellWord.of(credentials.toString()));
   }
 
   /**

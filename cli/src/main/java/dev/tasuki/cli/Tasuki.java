@@ -15,7 +15,6 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +29,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -74,6 +74,7 @@ public final class Tasuki implements Runnable {
   public static int run(Terminal terminal, String... arguments) {
     Locale language = terminal.language();
     CommandLine line = commands(terminal, language, arguments);
+    tolerateYes(line);
     line.setOut(terminal.out());
     line.setErr(terminal.err());
     line.setColorScheme(CommandLine.Help.defaultColorScheme(terminal.color() ? Ansi.ON : Ansi.OFF));
@@ -112,6 +113,16 @@ public final class Tasuki implements Runnable {
     return line;
   }
 
+  /** A script may pass {@code --yes} to every command. It confirms only where the help lists it. */
+  private static void tolerateYes(CommandLine parent) {
+    for (CommandLine command : parent.getSubcommands().values()) {
+      if (command.getCommandSpec().findOption("--yes") == null) {
+        command.getCommandSpec().addOption(OptionSpec.builder("--yes").hidden(true).build());
+      }
+      tolerateYes(command);
+    }
+  }
+
   /** Without a command: how it is used. */
   @Override
   public void run() {
@@ -120,12 +131,8 @@ public final class Tasuki implements Runnable {
 
   private static int usage(Terminal terminal, Locale language, ParameterException failure) {
     CommandLine command = failure.getCommandLine();
-    StringWriter suggestions = new StringWriter();
-    CommandLine.UnmatchedArgumentException.printSuggestions(failure, new PrintWriter(suggestions));
-    terminal.complain("tasuki: " + failure.getMessage());
-    if (!suggestions.toString().isBlank()) {
-      terminal.complain(suggestions.toString().strip());
-    }
+    terminal.complain("tasuki: " + UsageError.of(failure).in(language));
+    UsageError.suggestion(failure).ifPresent(text -> terminal.complain(text.in(language)));
     terminal.complain(
         Text.of("cli.usage.help", command.getCommandSpec().qualifiedName()).in(language));
     return ExitCode.WRONG_USAGE.number();

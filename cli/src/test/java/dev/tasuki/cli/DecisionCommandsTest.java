@@ -11,6 +11,8 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What a person says to what a run asks. */
 class DecisionCommandsTest {
@@ -136,5 +139,23 @@ class DecisionCommandsTest {
     CommandRun run = starter.runTyping("yes", "approve", "7f3a");
     assertThat(run.code).isEqualTo(1);
     assertThat(run.err).contains("has no open approval request; it is done");
+  }
+
+  @Test
+  void yesApprovesNothingAndThePrintedCommandKeepsWhoApprovesAndWhere(@TempDir Path folder)
+      throws IOException {
+    starter.answer("GET " + ShownRun.RUN, 200, ShownRun.asking());
+    Path token = folder.resolve("ben token");
+    SecretFile.write(token, "bens");
+    String server = starter.environment().getOrDefault("TASUKI_SERVER", "");
+
+    CommandRun run =
+        starter.run("approve", "7f3a", "--yes", "--server", server, "--credentials=" + token);
+
+    assertThat(run.err)
+        .contains(
+            "--yes does not", "3fa91c0b3fa9 --server " + server + " --credentials '" + token + "'");
+    assertThat(starter.runTyping("no", "approve", "7f3a", "--yes").asked).hasSize(1);
+    assertThat(starter.bodies("POST")).isEmpty();
   }
 }

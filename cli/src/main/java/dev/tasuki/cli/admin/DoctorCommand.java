@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -65,15 +66,9 @@ public final class DoctorCommand extends ConfiguredCommand {
   @Override
   public ExitCode execute() throws IOException {
     Path file = file();
-    TasukiConfiguration _ = terminal().configuration(file);
-    List<Diagnosis> found = new ArrayList<>();
-    for (List<Diagnosis> ofOne : look(file).values()) {
-      // Both look at some parts, with the same words.
-      List<Diagnosis> before = List.copyOf(found);
-      ofOne.stream()
-          .filter(one -> before.stream().noneMatch(other -> same(one, other)))
-          .forEach(found::add);
-    }
+    TasukiConfiguration configuration = terminal().configuration(file);
+    List<Diagnosis> found = merged(look(file).values());
+    new TokenCheckup(terminal(), file, configuration).look().ifPresent(found::add);
     boolean well = found.stream().noneMatch(Diagnosis::wrong);
     terminal()
         .print(
@@ -87,6 +82,31 @@ public final class DoctorCommand extends ConfiguredCommand {
       return ExitCode.INTERNAL_ERROR;
     }
     return well ? ExitCode.DONE : ExitCode.NO;
+  }
+
+  /**
+   * Both programs look at some parts, a moment apart. What both found is told once, and what one of
+   * them has checked is not also called unchecked.
+   */
+  static List<Diagnosis> merged(Collection<List<Diagnosis>> reports) {
+    List<Diagnosis> found = new ArrayList<>();
+    for (List<Diagnosis> report : reports) {
+      List<Diagnosis> before = List.copyOf(found);
+      for (Diagnosis one : report) {
+        boolean checkedByOther =
+            !isChecked(one.part(), report)
+                && reports.stream().anyMatch(other -> isChecked(one.part(), other));
+        if (!checkedByOther && before.stream().noneMatch(other -> same(one, other))) {
+          found.add(one);
+        }
+      }
+    }
+    return found;
+  }
+
+  private static boolean isChecked(String part, List<Diagnosis> report) {
+    return report.stream()
+        .anyMatch(one -> one.part().equals(part) && one.condition() != Condition.LEFT_OUT);
   }
 
   private static boolean same(Diagnosis one, Diagnosis other) {

@@ -40,8 +40,12 @@ final class DoctorText {
   private String verdict(List<Diagnosis> found) {
     long wrong = found.stream().filter(Diagnosis::wrong).count();
     long unanswered = found.stream().filter(Diagnosis::unanswered).count();
-    return wrong == 0 && unanswered > 0
-        ? Text.of("cli.doctor.unanswered", unanswered).in(language)
+    long warnings = found.stream().filter(one -> one.condition() == Condition.WARNING).count();
+    if (wrong == 0 && unanswered > 0) {
+      return Text.of("cli.doctor.unanswered", unanswered).in(language);
+    }
+    return wrong == 0 && warnings > 0
+        ? Text.of("cli.doctor.warned", warnings).in(language)
         : Text.of("cli.doctor.sum", wrong).in(language);
   }
 

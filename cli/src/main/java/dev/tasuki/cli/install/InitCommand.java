@@ -5,6 +5,8 @@ import dev.tasuki.cli.ConfiguredCommand;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.KubeContexts;
 import dev.tasuki.cli.SecretFile;
+import dev.tasuki.cli.ShellWord;
+import dev.tasuki.cli.UserToken;
 import dev.tasuki.cli.settings.SettingNames;
 import dev.tasuki.cli.settings.SettingsFile;
 import dev.tasuki.runs.terminal.TerminalText;
@@ -167,13 +169,24 @@ public final class InitCommand extends ConfiguredCommand {
       throws IOException {
     String settings = new SettingsFile(file, this).edited(keyless, secrets.entries(member));
     boolean isDefault = write(file, secrets, settings, member);
+    if (!isDefault) {
+      Path own = UserToken.beside(file);
+      SecretFile.replace(own, Files.readString(secrets.token(member)));
+      terminal()
+          .show(
+              "\n"
+                  + text("cli.init.other-token", terminal().credentialsFile(), member, own)
+                  + "\n");
+    }
     terminal()
         .print(
             "\n"
                 + text(
                     "cli.init.done",
-                    config == null ? "" : " --config " + file,
-                    isDefault ? "" : " --credentials " + secrets.token(member))
+                    config == null ? "" : " --config " + ShellWord.of(file.toString()),
+                    isDefault || config == null
+                        ? ""
+                        : " --credentials " + ShellWord.of(secrets.token(member).toString()))
                 + "\n");
   }
 

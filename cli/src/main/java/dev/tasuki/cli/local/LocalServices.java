@@ -83,7 +83,9 @@ final class LocalServices implements AutoCloseable {
     supervisor.start(TEMPORAL, () -> logged(TEMPORAL, temporal.server(program)));
     supervisor.start(SERVICES, () -> logged(SERVICES, builder(run.target())));
     URI starter = URI.create("http://127.0.0.1:" + configuration.starter().port() + "/");
-    Api api = new Api(starter, settings.token(), Outbound.of(Map.of()), command.language());
+    Api api =
+        new Api(
+            starter, settings.token(), Optional.empty(), Outbound.of(Map.of()), command.language());
     launched = Optional.of(new Launched(configuration, program, api));
     return configuration;
   }

@@ -110,7 +110,10 @@ abstract class DecisionCommand extends OneRunCommand {
         page.view().id(),
         approval.gate(),
         all.substring(0, Math.min(SHOWN_DIGITS, all.length()))
-            + (reason().isEmpty() ? "" : " --reason " + ShellWord.of(reason())));
+            + (reason().isEmpty() ? "" : " --reason " + ShellWord.of(reason()))
+            + (typed().isEmpty() ? "" : " --confirm " + ShellWord.of(typed()))
+            + (breakGlass() ? " --break-glass" : "")
+            + connectionOptions());
   }
 
   private OpenApproval openRequest(RunPage page) {

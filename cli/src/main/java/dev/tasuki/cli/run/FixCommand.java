@@ -40,8 +40,7 @@ public final class FixCommand extends OneRunCommand {
       return ExitCode.NO;
     }
     print(
-        reply,
-        _ -> terminal().fitted(StartCommand.told(started.get(), Mode.EXECUTE.word(), language())));
+        reply, _ -> terminal().fitted(StartCommand.told(started.get(), Mode.EXECUTE.word(), this)));
     return watch
         ? new RunWatch(api, terminal(), output, language(), false).afterStart(started.get().id())
         : ExitCode.DONE;

@@ -31,7 +31,7 @@ public final class RerunFailedCommand extends OneRunCommand {
                     started.joined()
                         ? text("cli.rerun.joined", started.id()) + "\n"
                         : StartCommand.told(
-                            started, page(api).view().start().mode().word(), language())));
+                            started, page(api).view().start().mode().word(), this)));
     return watch
         ? new RunWatch(api, terminal(), output, language(), false).afterStart(started.id())
         : ExitCode.DONE;

@@ -2,6 +2,7 @@ package dev.tasuki.cli.run;
 
 import dev.tasuki.cli.Api;
 import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.ServerCommand;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.runs.terminal.TerminalText;
@@ -61,7 +62,8 @@ public final class StartCommand extends NewRunCommand {
             drill ? Optional.of(true) : Optional.empty()));
   }
 
-  static String told(StartAnswer answer, String mode, Locale language) {
+  static String told(StartAnswer answer, String mode, ServerCommand command) {
+    Locale language = command.language();
     StringBuilder text = new StringBuilder();
     text.append(
         Text.of(answer.joined() ? "cli.start.joined" : "cli.start.started", answer.id(), mode)
@@ -72,7 +74,8 @@ public final class StartCommand extends NewRunCommand {
       text.append(Text.of("cli.start.open", answer.target()).in(language)).append('\n');
       answer.open().forEach(line -> text.append("  ").append(TerminalText.line(line)).append('\n'));
     }
-    text.append(Text.of("cli.start.next", answer.id()).in(language)).append('\n');
+    text.append(command.text("cli.start.next", answer.id(), command.connectionOptions()))
+        .append('\n');
     return text.toString();
   }
 }

@@ -87,8 +87,7 @@ final class StartFlow {
     }
     Api.Reply<StartAnswer> reply = api.post("runs", request, StartAnswer.class);
     command.print(
-        reply,
-        started -> command.terminal().fitted(StartCommand.told(started, mode, command.language())));
+        reply, started -> command.terminal().fitted(StartCommand.told(started, mode, command)));
     return watch
         ? new RunWatch(api, command.terminal(), command.output, command.language(), false)
             .afterStart(reply.value().id())

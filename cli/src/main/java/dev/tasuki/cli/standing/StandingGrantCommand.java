@@ -5,6 +5,7 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.ServerCommand;
+import dev.tasuki.cli.ShellWord;
 import dev.tasuki.cli.Terminal;
 import dev.tasuki.protocol.api.GrantRequest;
 import dev.tasuki.protocol.api.StandingView;
@@ -60,7 +61,9 @@ final class StandingGrantCommand extends ServerCommand {
       throw wrongUsage(
           "cli.standing.digest-missing",
           view.id(),
-          view.digest().substring(ALGORITHM.length(), ALGORITHM.length() + SHOWN_DIGITS));
+          view.digest().substring(ALGORITHM.length(), ALGORITHM.length() + SHOWN_DIGITS)
+              + (reason.isEmpty() ? "" : " --reason " + ShellWord.of(reason))
+              + connectionOptions());
     }
     if (!reader.ask().apply(text("cli.standing.confirm")).orElse("").strip().matches("(?i)y|yes")) {
       throw new CliException(ExitCode.NO, text("cli.confirm.no"));

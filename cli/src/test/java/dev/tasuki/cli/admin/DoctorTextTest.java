@@ -27,7 +27,8 @@ final class DoctorTextTest {
   @Test
   void aWarningIsShownAndIsNoProblem() {
     assertThat(write(GOOD, Diagnosis.warning("clusters.a", "runs here", "move it")))
-        .endsWith("Warnings:\n  clusters.a: runs here\n    -> move it\n\nNo problems found.\n");
+        .endsWith(
+            "Warnings:\n  clusters.a: runs here\n    -> move it\n\nNo problems found. Read the warning above.\n");
   }
 
   @Test
@@ -40,5 +41,19 @@ final class DoctorTextTest {
   void whatIsWrongComesBeforeWhatIsUnknown() {
     assertThat(write(UNKNOWN, Diagnosis.degraded("clusters.a", "lacks rights", "give them")))
         .endsWith("1 problem found.\n");
+  }
+
+  @Test
+  void whatOneProgramHasCheckedIsNotAlsoCalledUnchecked() {
+    Diagnosis alone = Diagnosis.leftOut("processes", "none runs");
+    Diagnosis agree = Diagnosis.good("processes", "agree");
+    Diagnosis unread = Diagnosis.unknown("processes", "a key is unread", "run this again");
+
+    assertThat(DoctorCommand.merged(List.of(List.of(alone, GOOD), List.of(agree, GOOD))))
+        .containsExactly(GOOD, agree);
+    assertThat(DoctorCommand.merged(List.of(List.of(agree, unread), List.of(alone))))
+        .containsExactly(agree, unread);
+    assertThat(DoctorCommand.merged(List.of(List.of(alone), List.of(alone))))
+        .containsExactly(alone);
   }
 }

@@ -146,7 +146,9 @@ final class InitCommandTest {
             "other");
 
     assertThat(CommandRun.of(environment, "init", "--yes").out)
-        .contains("open --credentials", "aiko-sato.token");
+        .contains("was not changed", "secrets/credentials");
+    assertThat(file().resolveSibling("secrets/credentials"))
+        .hasSameTextualContentAs(file().resolveSibling("secrets/aiko-sato.token"));
     assertThat(credentials).hasContent("other");
   }
 

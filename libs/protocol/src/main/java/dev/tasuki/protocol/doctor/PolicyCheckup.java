@@ -46,8 +46,7 @@ public final class PolicyCheckup implements Checkup {
             .distinct()
             .sorted()
             .toList();
-    if (environments.isEmpty() && !configuration.systems().requests().isEmpty()) {
-      // Runbooks without a target can still change a team's own API.
+    if (environments.isEmpty() && changesWithoutTarget()) {
       environments = List.of(Target.none().environment());
     }
     if (environments.isEmpty()) {
@@ -75,6 +74,13 @@ public final class PolicyCheckup implements Checkup {
                 part(),
                 Text.of("checkup.policy.good", String.join(", ", environments)).in(language)))
         : found;
+  }
+
+  /** Runbooks without a target can still change hosts, and a team's own systems. */
+  private boolean changesWithoutTarget() {
+    return !configuration.runners().isEmpty()
+        || !configuration.systems().requests().isEmpty()
+        || !configuration.ownActions().all().isEmpty();
   }
 
   /** The trial and {@code tasuki init} begin read-only, which is no problem. */

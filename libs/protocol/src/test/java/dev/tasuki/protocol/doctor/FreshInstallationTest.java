@@ -87,4 +87,22 @@ final class FreshInstallationTest {
             advice.of(List.of("@team"), "gitops-fix", "here", how -> how).orElseThrow().english())
         .endsWith("trial.allow={node-retire,workload-fixes}'");
   }
+
+  @Test
+  void withOnlyARunnerThePolicyIsCheckedToo() throws IOException {
+    TasukiConfiguration configuration =
+        Read.configuration(
+            folder,
+            """
+            runners:
+              app:
+                ssh: { hosts: [app-1], known-hosts: known_hosts }
+                identities: { deploy: { user: deploy, key: env:KEY } }
+                runbooks: [restart]
+            """);
+
+    assertThat(new PolicyCheckup(configuration, Locale.ENGLISH).look())
+        .extracting(Diagnosis::part)
+        .containsExactly("policy.may");
+  }
 }
