@@ -8,6 +8,7 @@ import dev.tasuki.runs.view.loop.LoopItem;
 import dev.tasuki.runs.view.loop.LoopView;
 import dev.tasuki.values.message.Text;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
@@ -40,6 +41,38 @@ class ShowItemsTest {
 
     assertThat(run.out).contains("web-1", "web-2");
     assertThat(run.err).isEmpty();
+  }
+
+  /** Answers for a loop with one unreachable item and 19 that are done. */
+  private void answerWith(LoopItem... items) {
+    RunPage page = ShownRun.held();
+    TreeMap<String, Integer> counts = new TreeMap<>(Map.of("unreachable", 1, "done", 19));
+    LoopView loop = new LoopView("each", "Restart", 20, counts, List.of(), List.of(items), false);
+    starter.answerOnce(
+        200,
+        new RunPage(
+            page.view().withLoops(List.of(loop), Optional.empty()), page.links(), List.of()));
+  }
+
+  @Test
+  void theFailedItemsIncludeTheUnreachableOnes() {
+    answerWith();
+    answerWith(new LoopItem("each.7", "web-7", ItemState.UNREACHABLE, "", Text.EMPTY));
+
+    CommandRun run = starter.run("show", "7f3a", "--items", "--state", "failed");
+
+    assertThat(run.out).contains("unreachable", "web-7");
+    assertThat(run.err).isEmpty();
+    assertThat(starter.requests.getLast().line()).contains("state=unreachable");
+  }
+
+  @Test
+  void aStateWithoutItemsIsAnsweredWithTheCounts() {
+    answerWith();
+
+    assertThat(starter.run("show", "7f3a", "--state", "skipped").out.lines())
+        .containsExactly(
+            "No item has the state \"skipped\".", "Restart (20 items): 1 unreachable, 19 done");
   }
 
   @Test

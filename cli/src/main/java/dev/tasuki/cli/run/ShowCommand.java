@@ -5,21 +5,25 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.Terminal;
 import dev.tasuki.runs.file.RunFile;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.LoopText;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.runs.view.loop.ItemState;
+import dev.tasuki.runs.view.loop.LoopCard;
 import dev.tasuki.runs.view.loop.LoopItem;
 import dev.tasuki.runs.view.loop.LoopView;
 import dev.tasuki.values.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -43,7 +47,7 @@ public final class ShowCommand extends OneRunCommand {
       names = "--state",
       paramLabel = "STATE",
       description =
-          "Lists only the items that are unknown, failed, unreachable, skipped, running, undone, done or waiting.")
+          "Lists only the items that are unknown, failed, unreachable, skipped, running, undone, done or waiting. \"failed\" includes the unreachable ones.")
   String state = "";
 
   @Option(
@@ -116,18 +120,41 @@ public final class ShowCommand extends OneRunCommand {
     } else {
       List<String> lines =
           all.isEmpty()
-              ? List.of(text("cli.items.none"))
+              ? withoutItems(view)
               : new LoopText(terminal().runStyle(false)).items(view, all);
       terminal().print(String.join("\n", lines) + "\n");
     }
   }
 
+  private List<String> withoutItems(RunView view) {
+    if (view.loops().isEmpty() || state.isEmpty()) {
+      return List.of(text("cli.items.none"));
+    }
+    List<String> lines = new ArrayList<>(List.of(text("cli.items.none-in-state", state)));
+    LoopCard.of(view, language(), UnaryOperator.identity())
+        .forEach(loop -> lines.add(TerminalText.line(loop.headline())));
+    return lines;
+  }
+
+  /** "failed" takes the unreachable items too, as "retry-failed" and "rerun-failed" do. */
+  private List<String> states() {
+    return state.equals(ItemState.FAILED.word())
+        ? List.of(state, ItemState.UNREACHABLE.word())
+        : List.of(state);
+  }
+
   /** Adds the items of every page, and returns the last page. */
   private RunView readPages(Api api, Map<String, LoopItem> found) {
+    List<RunView> last = new ArrayList<>();
+    states().forEach(one -> last.add(readPages(api, one, found)));
+    return last.getLast();
+  }
+
+  private RunView readPages(Api api, String only, Map<String, LoopItem> found) {
     RunView view;
     int number = 0;
     do {
-      view = page(api, ItemSelection.read(item, state, ++number)).view();
+      view = page(api, ItemSelection.read(item, only, ++number)).view();
       view.loops().forEach(loop -> loop.items().forEach(it -> found.put(it.path(), it)));
     } while (view.loops().stream().anyMatch(LoopView::more));
     return view;
@@ -135,8 +162,11 @@ public final class ShowCommand extends OneRunCommand {
 
   /** Pages are sorted by state, so an item that begins can move to one that was read already. */
   private int missing(RunView view, Map<String, LoopItem> found) {
-    Optional<ItemState> only = ItemState.ofWord(state);
-    return view.loops().stream().mapToInt(it -> only.map(it::count).orElse(it.total())).sum()
-        - found.size();
+    int counted = 0;
+    for (String word : states()) {
+      Optional<ItemState> only = ItemState.ofWord(word);
+      counted += view.loops().stream().mapToInt(it -> only.map(it::count).orElse(it.total())).sum();
+    }
+    return counted - found.size();
   }
 }

@@ -16,6 +16,7 @@ import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunText;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.asked.ApprovalCard;
 import dev.tasuki.runs.view.asked.AskedCard;
 import dev.tasuki.runs.view.asked.CardRow;
 import dev.tasuki.runs.view.asked.HostingWarning;
@@ -342,6 +343,20 @@ final class AskedCardLayoutsTest {
         .contains("evicts 7 pods", "can be undone", "deletes the node", "No undo. It is gone.")
         .doesNotContain("Digest");
     assertThat(blocks.size() + above.split("\\\\n", -1).length - 1).isLessThanOrEqualTo(12);
+  }
+
+  @Test
+  void thePlaceOfAScriptHasJapaneseLabels() {
+    RunView run = askingForScript("true", 1);
+    ApprovalCard card =
+        ApprovalCard.of(run, run.open().approvals().getFirst(), Locale.JAPANESE, it -> it);
+
+    assertThat(card.scripts().getFirst().lines())
+        .contains(
+            "  │ ランナー: hosts",
+            "  │ 実行場所: app-0:22",
+            "  │ 実行 ID: deploy (sudo root)",
+            "  │ フォルダー: /srv");
   }
 
   private static RunView askingForScript(String script, int hosts) {

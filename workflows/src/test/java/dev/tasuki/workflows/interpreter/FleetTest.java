@@ -310,8 +310,33 @@ final class FleetTest {
 
     world.go().approve(World.HANAKO).pass(Duration.ofSeconds(40)).hasRan();
 
-    assertThat(counts(world)).isEqualTo("0 failed, 1 unreachable, 0 done, 5 waiting");
+    assertThat(counts(world)).isEqualTo("1 unreachable, 0 done, 5 waiting");
     assertThat(folded(world).changeCount()).isZero();
+  }
+
+  @Test
+  void aToleratedHostThatWasNeverReachedIsCalledUnreachableAndNotCountedAsDone() {
+    World world = World.of(fleet(2, 1, "", "2"));
+    IntStream.range(0, 40)
+        .forEach(
+            _ -> world.refuses("script/reserve", RunbookError.TARGET_UNSENT, "no route to host"));
+
+    world.go().approve(World.HANAKO).pass(Duration.ofMinutes(3)).ended(RunState.DONE);
+    RunView view = folded(world);
+
+    assertThat(counts(world)).isEqualTo("2 unreachable, 0 done");
+    assertThat(view.result().english()).contains("h0 could not be reached; h1 could not");
+    assertThat(view.result().in(Locale.JAPANESE)).contains("h0 には接続できませんでした").doesNotContain("失敗");
+  }
+
+  @Test
+  void theStepOfALoopSaysHowManyItemsAreDoneUnlessAllAre() {
+    World partly = reporting(fleet(6, 1, "", "1"), FAILED).ended(RunState.DONE);
+    World wholly = reporting(fleet(6, 1, "", "1")).ended(RunState.DONE);
+
+    assertThat(Stream.of(partly, wholly))
+        .extracting(it -> LoopCard.withProgress(folded(it), folded(it).steps().getFirst()).detail())
+        .containsExactly("5 of 6 items done", "6 items");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.tasuki.runs.view;
 
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.runs.view.loop.LoopCard;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Text;
@@ -13,12 +14,14 @@ import java.util.function.UnaryOperator;
 
 /** Chooses and names the steps that responders see, in every front end. */
 public final class ShownSteps {
+  private final RunView run;
   private final StepTitles titles;
   private final List<String> held;
   private final Locale language;
   private final UnaryOperator<String> times;
 
   private ShownSteps(RunView run, Locale language, UnaryOperator<String> times) {
+    this.run = run;
     this.titles = StepTitles.of(run);
     this.held = run.open().held().stream().map(HeldStep::path).toList();
     this.language = language;
@@ -99,7 +102,7 @@ public final class ShownSteps {
     if (step.omitted().isPresent() || didNothingForLackOfSystems(step, inside)) {
       return Optional.empty();
     }
-    StepHeading named = new StepHeading(step, depth, name(step));
+    StepHeading named = new StepHeading(LoopCard.withProgress(run, step), depth, name(step));
     if (hasTellingName(step)) {
       return Optional.of(named);
     }

@@ -2,6 +2,7 @@ package dev.tasuki.runs.view;
 
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.TextColumns.Cell;
+import dev.tasuki.runs.view.loop.LoopCard;
 import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
@@ -33,7 +34,7 @@ public final class StepTreeText {
         .map(
             step ->
                 new StepHeading(
-                    step,
+                    LoopCard.withProgress(view, step),
                     step.depth(),
                     step.title().isEmpty()
                         ? step.path().substring(step.path().lastIndexOf('/') + 1)

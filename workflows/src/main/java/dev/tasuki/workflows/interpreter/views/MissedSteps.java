@@ -3,6 +3,7 @@ package dev.tasuki.workflows.interpreter.views;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.loop.ItemState;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
@@ -16,8 +17,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Finds the skipped or failed work that a run has continued without. */
-record MissedSteps(Run run) {
+record MissedSteps(Run run, ItemStates states) {
   private static final int MOST_NAMED = 5;
+
+  MissedSteps(Run run) {
+    this(run, new ItemStates(run));
+  }
 
   /** Describes the missing work, if any, and for a loop how many items are complete. */
   Optional<Text> inWords() {
@@ -70,6 +75,9 @@ record MissedSteps(Run run) {
               : "result.failed-and-skipped",
           name,
           step.holds.skippedBy().get());
+    }
+    if (!item.isEmpty() && states.of(named).state() == ItemState.UNREACHABLE) {
+      return Text.of("result.unreachable", name);
     }
     return switch (step.state()) {
       case DENIED -> Text.of("result.denied", name);

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 public record ScriptCard(String title, List<Listing> listings) {
   private static final List<String> CODE = List.of("script", "interpreter", "probe");
   private static final List<String> VARIABLES = List.of("env", "secrets");
+  private static final Pattern DETAIL = Pattern.compile("(?<=^|; )[a-z]+(?=: )");
 
   /** Lines that are shown in a fixed-width font. */
   public record Listing(String label, String text) {}
@@ -143,7 +145,7 @@ public record ScriptCard(String title, List<Listing> listings) {
         step.facts().isEmpty()
             ? List.of("runner", "host", "namespace", "workload", "pod", "container", "identity")
             : List.of("runner", "pod", "container");
-    Map<Object, Object> values = new LinkedHashMap<>();
+    Map<String, Object> values = new LinkedHashMap<>();
     inputs.forEach(name -> values.compute(name, (_, _) -> step.input().get(name)));
     for (String fact : List.of(RunScript.PLACE, RunScript.IDENTITY)) {
       values.computeIfAbsent(fact, _ -> step.facts().get(fact));
@@ -152,12 +154,21 @@ public record ScriptCard(String title, List<Listing> listings) {
     values.forEach(
         (name, value) ->
             lines.add(
-                name + ": " + pending(value, language).orElse(VisibleText.of(value.toString()))));
+                label(name, language)
+                    + ": "
+                    + pending(value, language).orElse(VisibleText.of(value.toString()))));
     // A worker reports them as one text, such as the image or the working directory.
     if (step.facts().get(RunScript.DETAILS) instanceof String details && !details.isEmpty()) {
-      lines.add(VisibleText.of(details));
+      lines.add(
+          DETAIL.matcher(VisibleText.of(details)).replaceAll(it -> label(it.group(), language)));
     }
     return lines;
+  }
+
+  private static String label(String name, Locale language) {
+    return Text.exists("asked.script.place." + name)
+        ? Text.of("asked.script.place." + name).in(language)
+        : name;
   }
 
   private static List<String> variables(ShownScript step, Locale language) {

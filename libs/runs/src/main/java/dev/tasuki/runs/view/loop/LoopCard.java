@@ -1,6 +1,7 @@
 package dev.tasuki.runs.view.loop;
 
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepView;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,10 +70,25 @@ public record LoopCard(LoopView loop, String title, String counts, List<Row> row
         loop, title, String.join(Text.of("asked.comma").in(language), counts), rows);
   }
 
-  /** A skipped item has usually failed first, so "0 failed" would be wrong beside it. */
+  /**
+   * Skipped and unreachable items count as failures elsewhere, so "0 failed" is not said beside
+   * them.
+   */
   private static boolean isCountedAsZero(LoopView loop, ItemState state) {
-    return state == ItemState.DONE
-        || (state == ItemState.FAILED && loop.count(ItemState.SKIPPED) == 0);
+    return state == ItemState.DONE || (state == ItemState.FAILED && loop.failures() == 0);
+  }
+
+  /** The step of a loop, which says how many of its items are done unless all are. */
+  public static StepView withProgress(RunView run, StepView step) {
+    if (step.detailText().argumentOf("loop.item-count", 0).isEmpty()) {
+      return step;
+    }
+    return run.loops().stream()
+        .filter(it -> it.path().equals(step.path()) && it.count(ItemState.DONE) < it.total())
+        .findFirst()
+        .map(it -> Text.of("view.items.done-of", it.count(ItemState.DONE), it.total()))
+        .map(step::withDetail)
+        .orElse(step);
   }
 
   /** Such as "web-1, web-2, web-3 and 997 more". */

@@ -38,9 +38,7 @@ public record ChangeLine(
     return new ChangeLine(
         change.at(),
         name(run, change, language),
-        Stream.concat(change.effectTexts().stream(), tries(change))
-            .map(it -> it.in(language, times))
-            .toList(),
+        Stream.concat(preview(change), tries(change)).map(it -> it.in(language, times)).toList(),
         change.outcome().equals(ChangeTry.SUCCEEDED) ? "" : outcome(change.outcome()).in(language),
         undo(run, change, language),
         change.approvedBy().isEmpty()
@@ -64,6 +62,13 @@ public record ChangeLine(
             .distinct()
             .toList();
     return places.isEmpty() ? title : title + " · " + String.join(", ", places);
+  }
+
+  /** Japanese previews are in the future tense, so they are introduced as such. */
+  private static Stream<Text> preview(RunChange change) {
+    return Stream.concat(
+        change.effectTexts().stream().limit(1).map(it -> Text.of("view.change.preview", it)),
+        change.effectTexts().stream().skip(1));
   }
 
   private static Stream<Text> tries(RunChange change) {
