@@ -2,7 +2,7 @@ texts: ja
 title: ロールにクラスターの管理権限を一時的に付与
 summary: >-
   承認後にアクセスエントリを作成し、作業完了・期限切れ・切り戻しのいずれかで削除します。
-  Tasuki 自身のロールと tasuki.yml の break-glass にあるロールはワーカーが拒否します。
+  Tasuki 自身のロールと tasuki.yml の break-glass にあるロールは worker が拒否します。
 parameters.role: IAM ロールの ARN
 parameters.period: 付与する最長時間
 assert-1.message: ${params.role} のアクセスエントリがすでにあるか、アクセスエントリを参照できません。

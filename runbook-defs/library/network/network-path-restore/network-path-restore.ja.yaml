@@ -49,7 +49,7 @@ finding.evidence.0: '失われたルール: ${steps.drift.lostInWords.ja}。'
 finding.evidence.1: '追加されたルール: ${steps.drift.addedInWords.ja}。'
 finding.evidence.2: '直近の変更: ${steps.changes.inWords.ja}。'
 finding.advice: 意図した変更かどうか確認してください。
-parameters.host: 最後にワーカー（from を指定した場合はその Pod）から接続できるべきホスト
+parameters.host: 最後に worker（from を指定した場合はその Pod）から接続できるべきホスト
 parameters.from: 変更の前後に Pod から host への接続をテストするワークロード（Deployment/api など）
 parameters.cluster: そのワークロードのクラスター
 parameters.namespace: その Namespace

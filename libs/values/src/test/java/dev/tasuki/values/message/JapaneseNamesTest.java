@@ -68,7 +68,10 @@ class JapaneseNamesTest {
     "あなたへの依頼, あなたの対応待ち",
     "次の候補, 次の提案",
     "指揮者, インシデントコマンダー",
-    "証拠, 証跡"
+    "証拠, 証跡",
+    "スターター, starter",
+    "このワーカー, この worker",
+    "ワーカーが, worker が"
   })
   void noTextUsesASynonym(String synonym, String name) throws IOException {
     try (Stream<Path> files = Files.walk(BUNDLES)) {
