@@ -7,7 +7,7 @@
 @param RunView run
 @param RunCard told
 <section class="card">
-  <h2>${words.text("web.run.changes")} <span class="count">${run.changeCount()}</span></h2>
+  <h2>${words.text("web.run.changes")} <span class="count">${run.changeCount() + run.progress().underWay().size()}</span></h2>
   @for(var change : told.changes())
     <div class="row">
       @template.parts.icon(name = change.alarming() ? "alert" : "bolt", tone = change.alarming() ? "bad" : "busy")
@@ -20,12 +20,12 @@
         </p>
       </div>
       <div class="end">
-        @if(!change.doubt().isEmpty())@template.parts.badge(tone = Tone.BAD, label = change.doubt())@endif
+        @if(!change.doubt().isEmpty())@template.parts.badge(tone = change.alarming() ? Tone.BAD : Tone.BUSY, label = change.doubt())@endif
         @if(!change.undo().isEmpty())@template.parts.badge(tone = change.alarming() ? Tone.BAD : Tone.IDLE, label = change.undo())@endif
       </div>
     </div>
   @endfor
-  @if(run.changeCount() == 0)
+  @if(run.unchanged())
     <p class="row muted">${words.text(run.state().ended() ? "web.run.unchanged" : "web.run.unchanged.yet")}</p>
   @elseif(run.changeCount() > run.changes().size())
     <p class="row muted">${words.text("view.items.more-changes", run.changeCount() - run.changes().size())}</p>

@@ -138,8 +138,21 @@ public final class ImportCommand extends TerminalCommand {
     for (Importer.Imported imported : drafts) {
       checked &= write(imported);
     }
+    if (holdsSections) {
+      sayHowToAutomate(drafts.stream().map(Importer.Imported::draft).toList());
+    }
 
     return checked ? ExitCode.DONE : ExitCode.NO;
+  }
+
+  /** A draft from Markdown is a checklist, which its author may not expect. */
+  private void sayHowToAutomate(List<WrittenDraft> drafts) {
+    if (runner.isEmpty() && drafts.stream().anyMatch(it -> it.tasks() > 0)) {
+      terminal().print("\n" + text("cli.import.next.runner") + "\n");
+    }
+    if (drafts.stream().anyMatch(it -> it.tasks() + it.scripts() > 0)) {
+      terminal().print("\n" + text("cli.import.next.undo") + "\n");
+    }
   }
 
   static boolean isRunner(String name) {
@@ -222,6 +235,7 @@ public final class ImportCommand extends TerminalCommand {
     omit.forEach(name -> roles.set(root, name, SectionRoles.Role.OMIT));
     if (terminal().interactive() && !single && !namesSections()) {
       new ImportQuestions(terminal(), roles).askAbout(root);
+      runner = roles.runner();
     }
     return roles;
   }

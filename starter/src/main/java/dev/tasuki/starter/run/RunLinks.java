@@ -29,7 +29,7 @@ public final class RunLinks {
   private String temporal(String id, String execution) {
     WebUi webUi = new WebUi(configuration);
     if (WebUi.files(configuration).isPresent()) {
-      // Its reader has the console for the details, and comes for the history.
+      // The starter leads from there to the details of the latest execution.
       return webUi.of(id);
     }
     return configuration.temporal().mayHaveWebUiAt(configuration.links().temporalUi())

@@ -65,6 +65,20 @@ final class VisibleHistories {
     return readable(person, run, temporal().describeWorkflowExecution(request));
   }
 
+  /** Temporal's run id of the latest execution; a long run has several. */
+  String latestExecution(Person person, String run) {
+    DescribeWorkflowExecutionRequest request =
+        DescribeWorkflowExecutionRequest.newBuilder()
+            .setNamespace(namespace)
+            .setExecution(allowed(person, run, ""))
+            .build();
+    return temporal()
+        .describeWorkflowExecution(request)
+        .getWorkflowExecutionInfo()
+        .getExecution()
+        .getRunId();
+  }
+
   /** From the first event on. If asked to, it waits some seconds for new ones. */
   Message events(Person person, String run, FormValues query) {
     GetWorkflowExecutionHistoryResponse page =

@@ -25,6 +25,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Every address of the Web UI. Each needs the console's session. */
@@ -33,12 +35,16 @@ import java.util.stream.Stream;
 @ExecuteOn(TaskExecutors.BLOCKING)
 final class WebUiRoutes {
   private static final String API = WebUi.PATH + "/api/v1/";
+  private static final Pattern RUN =
+      Pattern.compile(WebUi.PATH + "/namespaces/[^/]+/workflows(/[^/]+)");
 
   private final Visits visits;
   private final WebUiFiles files;
   private final WebUiCalls calls;
+  private final VisibleHistories histories;
 
-  WebUiRoutes(Visits visits, WebUiFiles files, WebUiCalls calls) {
+  WebUiRoutes(Visits visits, WebUiFiles files, WebUiCalls calls, VisibleHistories histories) {
+    this.histories = histories;
     this.visits = visits;
     this.files = files;
     this.calls = calls;
@@ -57,6 +63,10 @@ final class WebUiRoutes {
     if (path.startsWith("_app/") || path.equals("favicon.ico")) {
       return visits.serve(request, _ -> files.file(path));
     }
+    Matcher run = RUN.matcher(request.getUri().getRawPath());
+    if (run.matches() && files.exist()) {
+      return visits.serve(request, visit -> details(request, visit, run));
+    }
     return switch (path) {
       case "render" -> visits.serve(request, visit -> MarkdownFrame.of(request, visit.query()));
       // The UI goes there when its session has ended.
@@ -69,6 +79,18 @@ final class WebUiRoutes {
   @Consumes(MediaType.ALL)
   HttpResponse<?> post(HttpRequest<?> request, String path, @Body byte[] body) {
     return call(request, visit -> calls.query(visit, parts(request), BodyLimit.check(body)));
+  }
+
+  /** A run's link leads to its current details. By itself, the UI would open the timeline. */
+  private MutableHttpResponse<?> details(HttpRequest<?> request, Visit visit, Matcher run) {
+    String id = URI.create(run.group(1)).getPath().substring(1);
+    try {
+      String execution = histories.latestExecution(visit.person(), id);
+      return HttpResponse.seeOther(URI.create(run.group() + "/" + execution + "/user-metadata"));
+    } catch (RunbookException | StatusRuntimeException _) {
+      // The UI asks for the run again, and shows why it cannot be read.
+      return files.page(request);
+    }
   }
 
   private HttpResponse<?> page(HttpRequest<?> request) {

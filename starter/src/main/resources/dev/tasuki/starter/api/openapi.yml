@@ -1308,6 +1308,7 @@ components:
         state: { $ref: "#/components/schemas/RunState" }
         wrong: { type: string }
         changes: { type: array, items: { $ref: "#/components/schemas/RunChange" } }
+        underWay: { type: array, items: { $ref: "#/components/schemas/RunChange" }, description: "Up to five changes that have begun and have no answer yet, so that `changes` lacks them. Omitted if there are none." }
         now: { type: string }
         questions: { type: array, items: { $ref: "#/components/schemas/RunQuestion" }, description: "The open approval requests." }
         held: { type: array, items: { $ref: "#/components/schemas/HeldStep" } }

@@ -36,7 +36,7 @@ public record CurrentDetails(Locale language, ZoneId zone, ConsoleLinks console)
         + RunStatus.of(view, language).words()
         + link
         + PARAGRAPH
-        + RunMarkdown.of(excerpt, language, zone);
+        + RunMarkdown.of(excerpt, language, zone, console);
   }
 
   /** The first line of a run's details, which is not encrypted; empty for other workflows. */

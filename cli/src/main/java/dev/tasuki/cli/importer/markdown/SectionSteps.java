@@ -106,7 +106,10 @@ public final class SectionSteps {
     String title = section.title().isEmpty() ? place(Math.max(1, section.line())) : section.title();
     Introductions introductions = new Introductions(section, inherited);
     List<Section> instead = inSequence ? List.of() : replacements(section);
-    String hint = naming("draft.ask.instead", instead);
+    String hint =
+        isOnlyText(section) && SectionRoles.isConditional(section.title())
+            ? draft.text("draft.ask.case") + "\n"
+            : naming("draft.ask.instead", instead);
     int questions = 0;
     certainty.beginSection(section.line(), section.title());
     for (int at = 0; at < parts.size(); at++) {
@@ -219,6 +222,10 @@ public final class SectionSteps {
                 text(unread)));
   }
 
+  private static boolean isOnlyText(Section section) {
+    return section.sections().isEmpty() && !section.hasCommands();
+  }
+
   private boolean isWhole(Section section) {
     return root.sections().size() == 1 && root.sections().getFirst().line() == section.line();
   }
@@ -279,7 +286,7 @@ public final class SectionSteps {
     // A section with one form needs no second one to be skipped.
     boolean asksItself =
         !mayReplace
-            && !SectionRoles.isConditional(section.title())
+            && (isOnlyText(section) || !SectionRoles.isConditional(section.title()))
             && section.sections().isEmpty()
             && own.steps().stream().filter(DraftStep::finishes).count() == 1;
     if (sequence || leadsThere || isWhole(section) || step || asksItself) {

@@ -103,7 +103,8 @@ public final class NowText {
     Text detail = under.getLast().detailInWords();
     return Text.of(
             undoes ? "view.now.undoes" : "view.now.runs",
-            StepHeading.text(under.getLast(), language),
+            StepHeading.text(
+                StepHeading.undoneBy(view, under.getLast()).orElse(under.getLast()), language),
             detail.isEmpty() ? "" : " · " + shown.apply(detail))
         .in(language);
   }

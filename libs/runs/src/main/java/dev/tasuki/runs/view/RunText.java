@@ -279,11 +279,11 @@ public final class RunText {
             .toList());
     if (view.changeCount() > view.changes().size()) {
       table.row(
-          view.changes().isEmpty() ? label("view.changed") : Cell.of(""),
+          card.changes().isEmpty() ? label("view.changed") : Cell.of(""),
           Cell.of(
               Text.of("view.items.more-changes", view.changeCount() - view.changes().size())
                   .in(language)));
-    } else if (view.changes().isEmpty()) {
+    } else if (view.unchanged()) {
       table.row(label("view.changed"), Cell.of(Text.of("view.changed.nothing").in(language)));
     }
     if (finding.isEmpty() || !FindingCard.tellsResult(view)) {

@@ -90,6 +90,11 @@ public record RunView(
     return changes.size() + leftOut.map(LeftOut::changes).orElse(0);
   }
 
+  /** Whether it has changed nothing, and is not changing anything now. */
+  public boolean unchanged() {
+    return changeCount() == 0 && progress.underWay().isEmpty();
+  }
+
   /** Whether it has ended with items on which it can be run again. */
   public boolean offersRerun() {
     return state().ended()
@@ -217,7 +222,7 @@ public record RunView(
         title,
         target,
         start,
-        progress,
+        progress.withUnderWay(List.of()),
         open,
         changes.stream().map(RunChange::worthAnnouncing).toList(),
         steps.stream().map(step -> step.withOmission(Optional.empty())).toList(),

@@ -128,8 +128,10 @@ public final class ShownSteps {
 
   /** An undo stands below its change, where it would look like a part of that change. */
   private String name(StepView step) {
-    String name = StepHeading.text(step, language);
-    return !step.action().isEmpty() && step.path().contains("/undo/")
+    String name = StepHeading.text(run, step, language);
+    return !step.action().isEmpty()
+            && step.path().contains("/undo/")
+            && StepHeading.undoneBy(run, step).isEmpty()
         ? Text.of("view.steps.undo", name).in(language)
         : name;
   }

@@ -4,7 +4,9 @@ import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Text;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -21,6 +23,8 @@ public record StepHeading(StepView step, int depth, String text) {
   private static final Pattern GENERATED_ID =
       Pattern.compile("(?:action|ask|assert|foreach|run|wait)-\\d+|");
 
+  private static final Pattern UNNAMED_UNDO = Pattern.compile("(.+)/undo/action-\\d+");
+
   /** A step without a title has its path there, and after it what it works on. */
   public static boolean isTitled(StepView step) {
     return !step.title().isEmpty() && !(step.title() + " ").startsWith(step.path() + " ");
@@ -29,6 +33,22 @@ public record StepHeading(StepView step, int depth, String text) {
   /** What a step of a run is called; its path if the run knows nothing else of it. */
   public static String named(RunView view, String path, Locale language) {
     return StepTitles.of(view).name(path).in(language);
+  }
+
+  /** The same as {@link #text(StepView, Locale)}, with an unnamed undo called after its change. */
+  public static String text(RunView view, StepView step, Locale language) {
+    return undoneBy(view, step)
+        .map(change -> Text.of("asked.cleanup.undo", text(change, language)).in(language))
+        .orElseGet(() -> text(step, language));
+  }
+
+  /** The change that a script without a title or an id undoes. All such scripts read alike. */
+  static Optional<StepView> undoneBy(RunView view, StepView step) {
+    Matcher undo = UNNAMED_UNDO.matcher(step.path());
+    if (isTitled(step) || !step.action().startsWith("script.") || !undo.matches()) {
+      return Optional.empty();
+    }
+    return view.steps().stream().filter(it -> it.path().equals(undo.group(1))).findFirst();
   }
 
   /** What one step is called, whether {@link ShownSteps} shows it or not. */

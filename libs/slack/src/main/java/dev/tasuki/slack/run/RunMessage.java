@@ -135,7 +135,7 @@ public final class RunMessage {
     }
     boolean diagnosed = view.start().mode() == Mode.DIAGNOSE && view.state() == RunState.DONE;
     LoopCard.of(view, language, UnaryOperator.identity()).forEach(loop -> addLoop(loop, lines));
-    if (!diagnosed || view.changeCount() > 0) {
+    if (!diagnosed || !view.unchanged()) {
       lines.addAll(changes(view, language, mostChanges));
     }
     if (finding.isPresent() && FindingCard.tellsResult(view)) {
@@ -172,7 +172,7 @@ public final class RunMessage {
     lines.add(
         Text.of(
                 view.state().ended() ? "chat.run.changes" : "chat.run.changed",
-                view.changeCount() == 0 ? Text.of("chat.nothing").in(language) : "")
+                view.unchanged() ? Text.of("chat.nothing").in(language) : "")
             .in(language));
     int hidden = Math.max(0, view.changes().size() - mostChanges);
     if (hidden > 0) {

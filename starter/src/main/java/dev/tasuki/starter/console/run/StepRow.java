@@ -90,7 +90,7 @@ public record StepRow(
     return run.steps().stream()
         .filter(step -> step.path().equals(path))
         .findFirst()
-        .map(step -> capitalised(step, StepHeading.text(step, language)))
+        .map(step -> capitalised(step, StepHeading.text(run, step, language)))
         .orElseGet(() -> StepHeading.named(run, path, language));
   }
 

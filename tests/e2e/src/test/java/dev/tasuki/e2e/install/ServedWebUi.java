@@ -29,12 +29,12 @@ record ServedWebUi(String origin, String run) {
       page.open(origin + ConsoleLinks.runPath(run));
       click(page, "a[href*=\"/temporal/\"]");
       page.await(
-          "shows the decoded input", "document.body?.innerText.includes('definitionDigest')");
-      click(page, "#user-metadata-tab");
-      page.await(
           "shows the details",
           "document.querySelector('#user-metadata-current-details')?.contentDocument"
               + "?.body?.innerText.includes('Switch the checkout off')");
+      click(page, "#timeline-tab");
+      page.await(
+          "shows the decoded input", "document.body?.innerText.includes('definitionDigest')");
       assertThat(page.evaluate("fetch('/console').then(() => 'read', () => 'blocked')").asText())
           .isEqualTo("blocked");
     }
@@ -48,6 +48,7 @@ record ServedWebUi(String origin, String run) {
     assertThat(member.get(ofRun("/history")).html())
         .contains("EVENT_TYPE_ACTIVITY_TASK_COMPLETED")
         .doesNotContain("tasuki-key");
+    assertThat(member.get(link()).header("Location")).matches(".*/[-0-9a-f]{36}/user-metadata");
     assertThat(member.get(ofRun("/history?next_page_token=AAAA")).status()).isEqualTo(400);
     assertThat(member.post(ofRun("/terminate"), "{}").html()).contains("only reads");
     assertThat(member.post(NAMESPACE + "/workflows/new", "{}").html()).contains("only reads");
@@ -61,10 +62,15 @@ record ServedWebUi(String origin, String run) {
     Visitor member = signedIn(signInLink);
     assertThat(member.get(NAMESPACE + "/workflows").html()).isEqualTo("{}");
     assertThat(member.get(NAMESPACE + "/workflow-count").html()).isEqualTo("{}");
+    assertThat(member.get(link()).status()).as("no redirect names its execution").isEqualTo(200);
     assertThat(member.get(ofRun("")).status()).isEqualTo(404);
     assertThat(member.get(ofRun("/history")).status()).isEqualTo(404);
     assertThat(member.get(ofRun("/history-reverse")).status()).isEqualTo(404);
     assertThat(member.post(ofRun("/query/view"), "{}").status()).isEqualTo(404);
+  }
+
+  private String link() {
+    return ofRun("").replace("/api/v1", "");
   }
 
   private String ofRun(String rest) {

@@ -65,7 +65,7 @@ final class AskSteps {
       if (ask.within().isPresent()) {
         Duration within = run.templates.duration(node, ask.within().get());
         form.expires = Optional.of(run.now.plus(within));
-        String summary = "the form of " + run.templates.label(node) + " expires";
+        String summary = "waits for an answer: " + run.templates.label(node);
         form.timer = Optional.of(run.timer(node.path, Purpose.FORM_EXPIRES, within, summary));
       }
     } catch (RunbookException e) {

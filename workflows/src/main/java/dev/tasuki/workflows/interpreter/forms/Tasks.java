@@ -55,7 +55,7 @@ final class Tasks {
     form.state = FormMemory.State.OPEN;
     form.opened = Optional.of(run.now);
     form.expires = Optional.of(run.now.plus(left));
-    String summary = "the time for " + run.templates.label(node) + " is up";
+    String summary = "waits for a manual task: " + run.templates.label(node);
     form.timer = Optional.of(run.timer(node.path, Purpose.FORM_EXPIRES, left, summary));
     // A responder may start the task at any time from now on.
     step.tries.send(run.now);

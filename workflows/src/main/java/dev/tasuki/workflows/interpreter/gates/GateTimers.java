@@ -7,6 +7,7 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.ServiceCall;
+import dev.tasuki.workflows.interpreter.context.ValueText;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import java.time.Duration;
@@ -35,18 +36,20 @@ final class GateTimers {
     GateMemory gate = run.gate(node);
     Duration time = time(node);
     gate.expires = Optional.of(run.now.plus(time));
-    start(node, Purpose.GATE_REMINDER, time.dividedBy(2), " gets a reminder");
+    start(node, Purpose.GATE_REMINDER, time.dividedBy(2), "a reminder");
   }
 
   /** Only one timer runs at a time, because each adds two events to the history. */
-  private void start(Node node, Purpose purpose, Duration time, String what) {
-    run.gate(node).timer =
-        Optional.of(
-            run.timer(
-                node.path,
-                purpose,
-                time,
-                "the approval request of " + run.templates.label(node) + what));
+  private void start(Node node, Purpose purpose, Duration time, String until) {
+    GateMemory gate = run.gate(node);
+    // The Web UI draws the timer as the open bar of the run.
+    String summary =
+        "waits for approval by %s: %s (until %s)"
+            .formatted(
+                ValueText.approvers(gate.policy.orElseThrow().approvals()).english(),
+                run.templates.label(node),
+                until);
+    gate.timer = Optional.of(run.timer(node.path, purpose, time, summary));
   }
 
   /** The time to decide: the policy's limit, or the gate's own if that is shorter. */
@@ -62,7 +65,7 @@ final class GateTimers {
     GateMemory gate = run.gate(node);
     gate.reminders++;
     Duration left = Duration.between(run.now, gate.expires.orElseThrow());
-    start(node, Purpose.GATE_EXPIRES, left, " expires");
+    start(node, Purpose.GATE_EXPIRES, left, "it expires");
   }
 
   /** Escalates an expired request, or returns true if there is no group left to escalate to. */

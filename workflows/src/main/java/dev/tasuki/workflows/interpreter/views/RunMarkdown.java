@@ -5,6 +5,8 @@ import static dev.tasuki.workflows.interpreter.views.MarkdownLine.escape;
 import static dev.tasuki.workflows.interpreter.views.MarkdownLine.item;
 import static dev.tasuki.workflows.interpreter.views.MarkdownLine.mark;
 
+import dev.tasuki.catalogue.script.ScriptRules;
+import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.FindingRows;
 import dev.tasuki.runs.view.LocalTimes;
@@ -44,8 +46,10 @@ public final class RunMarkdown {
 
   private final Locale language;
   private final ZoneId zone;
+  private final ConsoleLinks console;
 
-  private RunMarkdown(Locale language, ZoneId zone) {
+  private RunMarkdown(Locale language, ZoneId zone, ConsoleLinks console) {
+    this.console = console;
     this.zone = zone;
     this.language = language;
   }
@@ -62,7 +66,12 @@ public final class RunMarkdown {
    * @param zone of the times shown
    */
   public static String of(RunExcerpt excerpt, Locale language, ZoneId zone) {
-    return new RunMarkdown(language, zone).text(excerpt);
+    return of(excerpt, language, zone, ConsoleLinks.OFF);
+  }
+
+  /** The same, with links to the console. */
+  public static String of(RunExcerpt excerpt, Locale language, ZoneId zone, ConsoleLinks console) {
+    return new RunMarkdown(language, zone, console).text(excerpt);
   }
 
   private String text(RunExcerpt excerpt) {
@@ -95,6 +104,7 @@ public final class RunMarkdown {
       text.append(Text.of("temporal-ui.run.now", escape(now(view, card))).in(language))
           .append("\n\n");
     }
+    output(view, text);
     // A rollback cannot be previewed from a part of the changes.
     text.append(
         new AskedMarkdown(
@@ -116,6 +126,23 @@ public final class RunMarkdown {
     }
     beside(view, card, text);
     return ShortText.of(text.toString(), CHARACTERS);
+  }
+
+  /** Says where the output of scripts is, once one has begun. */
+  private void output(RunView view, StringBuilder text) {
+    if (view.steps().stream()
+        .noneMatch(it -> ScriptRules.applyTo(it.action()) && it.attempts() > 0)) {
+      return;
+    }
+    String command = code("tasuki logs " + view.id());
+    String where =
+        console
+            .run(view.id())
+            .map(
+                page ->
+                    Text.of("temporal-ui.run.output.link", page + "/output", command).in(language))
+            .orElse(command);
+    text.append(Text.of("temporal-ui.run.output", where).in(language)).append("\n\n");
   }
 
   private void finding(FindingRows.Row row, StringBuilder text) {
@@ -148,8 +175,8 @@ public final class RunMarkdown {
 
   private void changed(RunExcerpt excerpt, RunCard card, StringBuilder text) {
     text.append(Text.of("temporal-ui.run.changed").in(language)).append(' ');
-    int folded = excerpt.view().changeCount() - card.changes().size();
-    if (excerpt.view().changeCount() == 0 && !excerpt.earlierChanges()) {
+    int folded = excerpt.view().changeCount() - excerpt.view().changes().size();
+    if (excerpt.view().unchanged() && !excerpt.earlierChanges()) {
       text.append(Text.of("temporal-ui.run.changed.nothing").in(language)).append("\n\n");
       return;
     }

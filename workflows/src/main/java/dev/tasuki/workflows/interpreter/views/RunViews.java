@@ -257,7 +257,8 @@ public final class RunViews {
         run.runbook.definition().title(),
         start.target(),
         details(start),
-        new RunProgress(state, run.memory.ended, wrong, now, notes),
+        new RunProgress(state, run.memory.ended, wrong, now, notes)
+            .withUnderWay(this.changes.underWay()),
         items,
         changes,
         shown,

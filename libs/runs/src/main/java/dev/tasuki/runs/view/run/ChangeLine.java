@@ -39,7 +39,7 @@ public record ChangeLine(
         change.at(),
         name(run, change, language),
         Stream.concat(preview(change), tries(change)).map(it -> it.in(language, times)).toList(),
-        change.outcome().equals(ChangeTry.SUCCEEDED) ? "" : outcome(change.outcome()).in(language),
+        doubt(run, change).in(language),
         undo(run, change, language),
         change.approvedBy().isEmpty()
             ? ""
@@ -81,6 +81,13 @@ public record ChangeLine(
                     it.at().truncatedTo(ChronoUnit.SECONDS),
                     it.on().isEmpty() ? "" : " · " + String.join(" ", it.on()),
                     outcome(it.outcome())));
+  }
+
+  private static Text doubt(RunView run, RunChange change) {
+    if (run.open().forms().stream().anyMatch(task -> task.path().equals(change.path()))) {
+      return Text.of("view.change.assigned");
+    }
+    return change.outcome().equals(ChangeTry.SUCCEEDED) ? Text.EMPTY : outcome(change.outcome());
   }
 
   private static Text outcome(String word) {

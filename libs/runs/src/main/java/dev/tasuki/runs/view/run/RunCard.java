@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the terminal, Slack, the console, other chats and the Temporal Web UI show of a run, in one
@@ -32,6 +33,7 @@ import java.util.stream.Collectors;
  * @param agent that an AI agent has started it, and that its reason is not verified
  * @param reason why a user or an agent has started it
  * @param problems what is wrong
+ * @param changes with those that are under way at the end
  * @param now what it does, or how it has ended with its state in front
  * @param result how it has ended, without its state
  * @param waits for whom or what
@@ -87,7 +89,9 @@ public record RunCard(
         parts(run.progress().wrongText()).stream()
             .map(part -> new Problem(said.apply(part), source(run, part.english())))
             .toList(),
-        run.changes().stream().map(change -> ChangeLine.of(run, change, language, times)).toList(),
+        Stream.concat(run.changes().stream(), run.progress().underWay().stream())
+            .map(change -> ChangeLine.of(run, change, language, times))
+            .toList(),
         NowText.of(run, language, times),
         run.state().ended() ? said.apply(run.result()) : "",
         run.state().ended() ? List.of() : waits(run, language),

@@ -38,7 +38,7 @@ final class StepLabels {
     Optional<StepView> step = find(view, path);
     if (step.isPresent()) {
       return step.filter(it -> label.equals(path) || !StepHeading.isTitled(it))
-          .map(StepLabels::translated);
+          .map(it -> translated(language -> StepHeading.text(view, it, language)));
     }
     return ofCleanUp(view, label)
         .or(() -> ofHidden(view, path))
