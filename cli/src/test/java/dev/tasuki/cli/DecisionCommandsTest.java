@@ -155,6 +155,7 @@ class DecisionCommandsTest {
     assertThat(run.err)
         .contains(
             "--yes does not", "3fa91c0b3fa9 --server " + server + " --credentials '" + token + "'");
+    assertThat(run.out).contains("Approval request").doesNotContain("tasuki approve");
     assertThat(starter.runTyping("no", "approve", "7f3a", "--yes").asked).hasSize(1);
     assertThat(starter.bodies("POST")).isEmpty();
   }

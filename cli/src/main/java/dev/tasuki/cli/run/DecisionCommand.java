@@ -56,7 +56,12 @@ abstract class DecisionCommand extends OneRunCommand {
     OpenApproval approval = openRequest(page);
     if (output == Output.text) {
       RunText text = new RunText(terminal().runStyle(false));
-      terminal().show(text.approvalRequest(page.view(), approval) + "\n");
+      // The request's own commands would answer as another user, or at another server.
+      String request =
+          connectionOptions().isEmpty()
+              ? text.approvalRequest(page.view(), approval)
+              : text.approvalBeingAnswered(page.view(), approval);
+      terminal().show(request + "\n");
     }
     boolean toType = verdict() == Verdict.APPROVE && !approval.confirm().isEmpty();
     String confirmation = toType ? typed() : "";

@@ -95,7 +95,9 @@ public final class RunnerRefusals {
       rule.run();
       return true;
     } catch (RunbookException refused) {
-      found.add(new AtInput(call.with().containsKey(input) ? input : "runner", refused.text()));
+      // The runner is often inherited, and the script shows which step lacks an identity.
+      String fallback = input.equals("identity") ? "script" : "runner";
+      found.add(new AtInput(call.with().containsKey(input) ? input : fallback, refused.text()));
       return false;
     }
   }

@@ -19,7 +19,7 @@ public final class ReadScript {
 
   public static final ActionContract<Input, ScriptResult> CONTRACT =
       ActionContract.read(NAME, Input.class, ScriptResult.class)
-          .summary("Runs a script under a runner's reading identity.")
+          .summary("Runs a script that only reads.")
           .repeat(RunScript.CONTRACT.repeat())
           .timing(RunScript.CONTRACT.timing().lasting(Duration.ofMinutes(2), Duration.ofMinutes(5)))
           .integration("a runner that lists the runbook")

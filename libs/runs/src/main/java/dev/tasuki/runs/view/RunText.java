@@ -102,6 +102,12 @@ public final class RunText {
     return String.join("\n", requests.withoutCommands(view, request)) + "\n";
   }
 
+  /** The same with the hint of a long loop, for a command that answers the request itself. */
+  public String approvalBeingAnswered(RunView view, OpenApproval request) {
+    return approvalWithoutCommands(view, request)
+        + new LoopText(style).hint(view).map(hint -> hint + "\n").orElse("");
+  }
+
   /** The title, which gives way to the state and the time on a narrow terminal. */
   public String title(RunView view, Instant now, int columns) {
     RunCard card = RunCard.of(view, language, style::local);

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.e2e.Cli;
 import dev.tasuki.harness.ssh.HostLink;
 import dev.tasuki.harness.ssh.SshHost;
 import dev.tasuki.harness.ssh.SshHosts;
@@ -19,6 +21,7 @@ import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.OnlyInLongSuite;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,6 +97,28 @@ final class HostScriptsIT {
                 .text())
         .as("histories, journal and logs with the secret")
         .isEmpty();
+  }
+
+  @Test
+  void theDoctorTriesEveryHostAndNamesADeadOne() throws IOException {
+    String dead = "127.0.0.1:" + Ports.free();
+    String living = Json.write(world.fleet.getLast().address());
+    Path file = world.sandbox.configuration();
+    Path copy =
+        Files.writeString(
+            file.resolveSibling("with-a-dead-host.yml"),
+            Files.readString(file).replace(living, living + "," + Json.write(dead)));
+
+    String said =
+        Cli.run(List.of("doctor", "--only", "worker", "--config", copy.toString())).text();
+
+    int count = world.fleet.size();
+    assertThat(said)
+        .containsSubsequence(
+            "fleet.identities.look: gets a shell as \"look\" on %d of %d hosts"
+                .formatted(count, count + 1),
+            "Warnings:",
+            "fleet.identities.look: gets no shell on " + dead);
   }
 
   @Test
