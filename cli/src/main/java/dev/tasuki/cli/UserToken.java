@@ -67,21 +67,21 @@ public final class UserToken {
       if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
         for (PosixFilePermission permission : Files.getPosixFilePermissions(path)) {
           if (!permission.name().startsWith("OWNER_")) {
-            throw new CliException(ExitCode.NO, text("cli.token.open"));
+            throw new CliException(ExitCode.NO, text("cli.token.open", path));
           }
         }
       }
       String token = Files.readString(path).strip();
       if (token.isEmpty() || token.lines().count() != 1) {
-        throw new CliException(ExitCode.NO, text("cli.token.shape"));
+        throw new CliException(ExitCode.NO, text("cli.token.shape", path));
       }
       return token;
     } catch (IOException e) {
-      throw new CliException(ExitCode.NO, text("cli.token.unreadable"), e);
+      throw new CliException(ExitCode.NO, text("cli.token.unreadable", path), e);
     }
   }
 
-  private String text(String key) {
-    return Text.of(key, source()).in(terminal.language());
+  private String text(String key, Path path) {
+    return Text.of(key, path).in(terminal.language());
   }
 }

@@ -25,6 +25,7 @@ import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -101,7 +102,12 @@ final class HostScriptsIT {
 
   @Test
   void theDoctorTriesEveryHostAndNamesADeadOne() throws IOException {
-    String dead = "127.0.0.1:" + Ports.free();
+    int port = Ports.free();
+    String dead = "127.0.0.1:" + port;
+    Files.writeString(
+        world.hosts.knownHosts(),
+        "[127.0.0.1]:%d %s%n".formatted(port, SshHosts.publicKey(world.web.hostKey()).strip()),
+        StandardOpenOption.APPEND);
     String living = Json.write(world.fleet.getLast().address());
     Path file = world.sandbox.configuration();
     Path copy =
