@@ -93,7 +93,9 @@ final class LocalServices implements AutoCloseable {
     // The first reading is slow, so the parts start meanwhile.
     TasukiConfiguration configuration = settings.read(local);
     URI starter = URI.create("http://127.0.0.1:" + configuration.starter().port() + "/");
-    Api api = new Api(starter, settings.token(), Outbound.of(Map.of()), command.language());
+    Api api =
+        new Api(
+            starter, settings.token(), Optional.empty(), Outbound.of(Map.of()), command.language());
     launched = Optional.of(new Launched(configuration, temporal, program, api));
     return configuration;
   }

@@ -10,15 +10,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * {@code script.read}: runs a script under a runner's reading identity. Unlike other reads it has
- * approval facts, so a gate around it shows it and binds it.
+ * {@code script.read}: runs a script under a runner's reading identity, or under one with {@code
+ * approved-reads}. Unlike other reads it has approval facts, so a gate around it shows it and binds
+ * it.
  */
 public final class ReadScript {
   public static final String NAME = "script.read";
 
   public static final ActionContract<Input, ScriptResult> CONTRACT =
       ActionContract.read(NAME, Input.class, ScriptResult.class)
-          .summary("Runs a script under a runner's reading identity.")
+          .summary("Runs a script that only reads.")
           .repeat(RunScript.CONTRACT.repeat())
           .timing(RunScript.CONTRACT.timing().lasting(Duration.ofMinutes(2), Duration.ofMinutes(5)))
           .integration("a runner that lists the runbook")

@@ -102,6 +102,12 @@ public final class RunText {
     return String.join("\n", requests.withoutCommands(view, request)) + "\n";
   }
 
+  /** The same with the hint of a long loop, for a command that answers the request itself. */
+  public String approvalBeingAnswered(RunView view, OpenApproval request) {
+    return approvalWithoutCommands(view, request)
+        + new LoopText(style).hint(view).map(hint -> hint + "\n").orElse("");
+  }
+
   /** The title, which gives way to the state and the time on a narrow terminal. */
   public String title(RunView view, Instant now, int columns) {
     RunCard card = RunCard.of(view, language, style::local);
@@ -279,11 +285,11 @@ public final class RunText {
             .toList());
     if (view.changeCount() > view.changes().size()) {
       table.row(
-          view.changes().isEmpty() ? label("view.changed") : Cell.of(""),
+          card.changes().isEmpty() ? label("view.changed") : Cell.of(""),
           Cell.of(
               Text.of("view.items.more-changes", view.changeCount() - view.changes().size())
                   .in(language)));
-    } else if (view.changes().isEmpty()) {
+    } else if (view.unchanged()) {
       table.row(label("view.changed"), Cell.of(Text.of("view.changed.nothing").in(language)));
     }
     if (finding.isEmpty() || !FindingCard.tellsResult(view)) {

@@ -38,10 +38,8 @@ public record ChangeLine(
     return new ChangeLine(
         change.at(),
         name(run, change, language),
-        Stream.concat(change.effectTexts().stream(), tries(change))
-            .map(it -> it.in(language, times))
-            .toList(),
-        change.outcome().equals(ChangeTry.SUCCEEDED) ? "" : outcome(change.outcome()).in(language),
+        Stream.concat(preview(change), tries(change)).map(it -> it.in(language, times)).toList(),
+        doubt(run, change).in(language),
         undo(run, change, language),
         change.approvedBy().isEmpty()
             ? ""
@@ -66,6 +64,13 @@ public record ChangeLine(
     return places.isEmpty() ? title : title + " · " + String.join(", ", places);
   }
 
+  /** Japanese previews are in the future tense, so they are introduced as such. */
+  private static Stream<Text> preview(RunChange change) {
+    return Stream.concat(
+        change.effectTexts().stream().limit(1).map(it -> Text.of("view.change.preview", it)),
+        change.effectTexts().stream().skip(1));
+  }
+
   private static Stream<Text> tries(RunChange change) {
     return change.tries().stream()
         .filter(_ -> change.tries().size() > 1)
@@ -76,6 +81,13 @@ public record ChangeLine(
                     it.at().truncatedTo(ChronoUnit.SECONDS),
                     it.on().isEmpty() ? "" : " · " + String.join(" ", it.on()),
                     outcome(it.outcome())));
+  }
+
+  private static Text doubt(RunView run, RunChange change) {
+    if (run.open().forms().stream().anyMatch(task -> task.path().equals(change.path()))) {
+      return Text.of("view.change.assigned");
+    }
+    return change.outcome().equals(ChangeTry.SUCCEEDED) ? Text.EMPTY : outcome(change.outcome());
   }
 
   private static Text outcome(String word) {
