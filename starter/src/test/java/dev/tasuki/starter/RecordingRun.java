@@ -228,6 +228,7 @@ public final class RecordingRun implements DynamicWorkflow {
               List.of(),
               Text.EMPTY,
               Text.EMPTY,
+              List.of(),
               List.of()),
           new OpenItems(List.of(request), List.of(), List.of(), List.of()),
           changes(start),

@@ -43,6 +43,27 @@ final class DocumentedRunbookTestsTest {
     assertThat(withEarlyEndAndCleanup).contains("finish:", "finally:");
     Files.writeString(folder.resolve("site-switch.yaml"), withEarlyEndAndCleanup);
     assertPasses(folder.resolve("site-switch.test.yaml"));
+
+    String withTaskAndReview =
+        blocks.getFirst().replace("      - id: backup", blocks.get(5) + "      - id: backup")
+            + blocks.get(4);
+    Files.writeString(folder.resolve("site-switch.yaml"), withTaskAndReview);
+    String rollback =
+        """
+        test: site-switch
+        cases:
+          - name: a responder chooses the rollback after the last step
+            params: { version: v2 }
+            answers:
+              before: { outputs: { release: releases/v1 } }
+              served: { exitCode: 0 }
+            responders:
+              - { at: publish, by: hanako, approve: true }
+              - { at: tell, by: hanako, answer: {} }
+              - { at: review, by: hanako, answer: { keep: false } }
+            expect: { outcome: failed, undone: [link] }
+        """;
+    assertPasses(Files.writeString(folder.resolve("site-switch.test.yaml"), rollback));
   }
 
   @Test

@@ -137,6 +137,24 @@ class ImportCommandTest {
     assertThat(folder.resolve("restart.yaml")).content().contains(blocks.get(1));
   }
 
+  @Test
+  void aSectionOfTextIsOneFormAndTheSummarySaysHowToGetScriptsAndUndos() throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("a.md"),
+            "# Cache\n## When\nSearch is stale.\n## Steps\n```sh\nappctl stop\n```\n## Rollback\n```sh\nappctl start\n```\n");
+
+    assertThat(run(file).out).contains("For scripts in place of manual tasks", "--omit");
+    assertThat(draft())
+        .containsSubsequence("Search is stale.", "a case that has not occurred", "appctl stop")
+        .contains("Rollback\" needed now?")
+        .doesNotContain("When\" needed now?");
+    Files.delete(folder.resolve("draft.yaml"));
+    assertThat(run(file, "--runner=undeclared").out)
+        .contains("scripts: 2", "--omit")
+        .doesNotContain("For scripts in place of manual tasks");
+  }
+
   private Path environments() throws IOException {
     return Files.writeString(
         folder.resolve("index.md"),

@@ -241,6 +241,7 @@ public final class Views {
             List.of(),
             Text.EMPTY,
             Text.EMPTY,
+            List.of(),
             List.of()),
         new OpenItems(requests, List.of(), List.of(), List.of()),
         List.of(),

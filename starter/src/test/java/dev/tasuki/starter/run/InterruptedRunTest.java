@@ -52,6 +52,7 @@ class InterruptedRunTest {
                 List.of(),
                 Text.EMPTY,
                 Text.EMPTY,
+                List.of(),
                 List.of()),
             OpenItems.NONE,
             List.of(),

@@ -139,6 +139,7 @@ final class RunViewersTest {
                 List.of(),
                 Text.EMPTY,
                 Text.EMPTY,
+                List.of(),
                 List.of()),
             new OpenItems(List.of(), List.of(), List.of(), List.of(lock)),
             List.of(),

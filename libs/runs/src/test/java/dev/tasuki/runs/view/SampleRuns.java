@@ -214,6 +214,7 @@ public final class SampleRuns {
             List.of("Slack does not answer; the run goes on without it"),
             Text.EMPTY,
             Text.EMPTY,
+            List.of(),
             List.of()),
         new OpenItems(requests, held, List.of(), List.of()),
         changes,
