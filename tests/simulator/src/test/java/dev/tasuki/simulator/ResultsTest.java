@@ -98,12 +98,12 @@ final class ResultsTest {
     String dead = "'first hosts gate is open #1': host-dead 2";
 
     assertThat(end(play(steps, dead)).result().english())
-        .isEqualTo("Check each host: 2 of 3 done; b failed.");
+        .isEqualTo("Check each host: 2 of 3 done; b could not be reached.");
     assertThat(
             end(play(steps + ", { finish: { outcome: done, message: Checked. } }", dead))
                 .result()
                 .english())
-        .isEqualTo("Checked. (Check each host: 2 of 3 done; b failed)");
+        .isEqualTo("Checked. (Check each host: 2 of 3 done; b could not be reached)");
     assertThat(
             end(playFiles(
                     "first: { steps: [{ id: inner, run: child }] }, child: { steps: ["

@@ -13,6 +13,7 @@ import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.run.ChangeLine;
 import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.SourceText;
 import dev.tasuki.workflows.interpreter.views.RunExcerpt;
 import dev.tasuki.workflows.interpreter.views.RunMarkdown;
@@ -76,6 +77,21 @@ final class WorkUnderWayTest {
                     .doesNotContain("nothing"));
     // Old histories have no announcement for it.
     assertThat(view.worthAnnouncing().unchanged()).isTrue();
+  }
+
+  @Test
+  void theTimerOfARequestSaysWhoseApprovalIsAwaited() {
+    assertThat(world(TASK).go().started.getLast().summary()).startsWith("waits for approval by @");
+  }
+
+  @Test
+  void inJapaneseTheEffectsOfAChangeAreIntroducedAsItsPreview() {
+    World world = world(TASK).foresees("script.run", List.of(Text.of("restart.stops")));
+
+    RunView view = world.go().approve(World.HANAKO).view();
+
+    assertThat(RunCard.of(view, Locale.JAPANESE).changes().getFirst().effects())
+        .containsExactly("承認時のプレビュー: 新しい Pod が失敗した時点で中止します");
   }
 
   @Test
