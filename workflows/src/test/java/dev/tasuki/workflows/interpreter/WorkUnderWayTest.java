@@ -40,7 +40,6 @@ final class WorkUnderWayTest {
           steps:
             - { id: stop, title: Stop the app, script.run: app stop, undo: app start }
             - { id: move, title: Move the cache, script.run: mv a b, undo: mv b a }
-            - %s
       """;
 
   private static final String TASK =
@@ -51,7 +50,7 @@ final class WorkUnderWayTest {
   private static World world(String lastStep) {
     var checked =
         RunbookChecker.check(
-            new SourceText("a.yaml", RUNBOOK.formatted(lastStep)), StandardCatalogue.get());
+            new SourceText("a.yaml", RUNBOOK + "      - " + lastStep), StandardCatalogue.get());
     assertThat(checked.runbook()).as("%s", checked.problems()).isPresent();
     return World.of(checked.runbook().orElseThrow().pin());
   }
