@@ -104,7 +104,6 @@
         <include>CHANGELOG.md</include>
         <include>SECURITY.md</include>
         <include>CONTRIBUTING.md</include>
-        <include>README.ja.md</include>
         <include>docs/**</include>
         <include>deploy/**</include>
         <!-- Runbooks, scenarios and tables that the documents link to. -->

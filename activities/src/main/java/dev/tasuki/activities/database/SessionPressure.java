@@ -40,7 +40,7 @@ record SessionPressure(
           "locks",
           Text.of(
               "sessions.locks",
-              String.join(", ", ShortList.of(namesOf(heads), MOST_NAMED)),
+              ShortList.inWords(namesOf(heads), MOST_NAMED),
               database.name(),
               DurationText.write(
                   Duration.between(heads.getFirst().since(), listed.at())

@@ -12,6 +12,7 @@ import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.time.ProgressLines;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -159,7 +160,7 @@ public final class DoctorCommand extends ConfiguredCommand {
           }
         });
     if (!json && !pending.isEmpty()) {
-      String parts = String.join(", ", ShortList.of(List.copyOf(pending), MOST_PENDING));
+      Text parts = ShortList.inWords(List.copyOf(pending), MOST_PENDING);
       terminal().complain(text("cli.doctor.progress", seconds, parts));
     }
   }

@@ -181,7 +181,7 @@ public final class SlackConnectCommand extends ConfiguredCommand {
                 wrongUsage(
                     "cli.slack.member",
                     TerminalText.line(name),
-                    String.join(", ", ShortList.of(List.copyOf(members.keySet()), 10))));
+                    ShortList.inWords(List.copyOf(members.keySet()), 10)));
   }
 
   private String idOf(Member member) {

@@ -355,7 +355,7 @@ final class AskedCardLayoutsTest {
         .contains(
             "  │ ランナー: hosts",
             "  │ 実行場所: app-0:22",
-            "  │ 実行 ID: deploy (sudo root)",
+            "  │ 実行ユーザー: deploy (sudo root)",
             "  │ フォルダー: /srv");
   }
 

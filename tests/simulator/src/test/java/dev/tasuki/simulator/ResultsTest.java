@@ -74,7 +74,7 @@ final class ResultsTest {
         .isEqualTo(
             "incomplete: Restart each host: 2 of 3 done; b failed and was skipped by responder.");
     assertThat(RunCard.of(end, JAPANESE).now())
-        .isEqualTo("一部未完了: Restart each host: 3 件中 2 件が完了しました。b は失敗し、responder がスキップしました。");
+        .isEqualTo("一部のみ完了: Restart each host: 3 件中 2 件が完了しました。b は失敗し、responder がスキップしました。");
     assertThat(card.status().verdict()).isEqualTo(RunStatus.Verdict.UNVERIFIED);
     assertThat(card.changes())
         .map(it -> (it.what() + " " + it.doubt()).strip())

@@ -125,8 +125,8 @@ record SshLoginCheckup(
     return found;
   }
 
-  private static String named(List<String> hosts) {
-    return String.join(", ", ShortList.of(hosts, MOST_NAMED));
+  private static Text named(List<String> hosts) {
+    return ShortList.inWords(hosts, MOST_NAMED);
   }
 
   private String text(String key, Object... arguments) {

@@ -100,8 +100,7 @@ record DatabaseStorage(DatabaseInstance db, DiagnoseDatabase.Input asked) {
     }
     List<String> replicas = db.described().texts("readReplicaDBInstanceIdentifiers");
     if (!replicas.isEmpty()) {
-      caveats.add(
-          Text.of("aws-causes.storage-replicas", String.join(", ", ShortList.of(replicas, 3))));
+      caveats.add(Text.of("aws-causes.storage-replicas", ShortList.inWords(replicas, 3)));
     }
     return caveats;
   }

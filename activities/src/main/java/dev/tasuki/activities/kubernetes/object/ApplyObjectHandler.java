@@ -258,7 +258,7 @@ public record ApplyObjectHandler(KubernetesClients clients)
             "apply.conflict",
             contract().name(),
             place(input).shown(),
-            String.join(", ", ShortList.of(owned.stream().map(Ownership::owned).toList(), 10)),
+            ShortList.inWords(owned.stream().map(Ownership::owned).toList(), 10),
             hint));
   }
 }

@@ -66,7 +66,7 @@ public final class AwsRules {
     }
     if (causes.isEmpty()) {
       List<String> names = resources.stream().map(AwsResource::id).toList();
-      parts.add(Text.of("aws-side.no-cause", String.join(", ", ShortList.of(names, LISTED))));
+      parts.add(Text.of("aws-side.no-cause", ShortList.inWords(names, LISTED)));
     }
     parts.addAll(facts.trailGaps().stream().limit(2).toList());
     parts.addAll(facts.healthGaps().stream().limit(2).toList());

@@ -280,7 +280,7 @@ public final class ProposedFix {
       case ROLL_BACK -> Text.of("fix-title.roll-back", object, toRevision);
       case SET_FIELD -> ownTitle.orElseGet(this::fieldTitle);
       case RESTART -> Text.of("fix-title.restart", object);
-      case UNCORDON -> Text.of("fix-title.uncordon", String.join(", ", ShortList.of(names, 3)));
+      case UNCORDON -> Text.of("fix-title.uncordon", ShortList.inWords(names, 3));
       case REMOVE_TAINT -> Text.of("fix-title.remove-taint", field);
       case RAISE_MEMORY -> Text.of("fix-title.raise-memory", object, after);
       case RAISE_CPU -> Text.of("fix-title.raise-cpu", object, after);

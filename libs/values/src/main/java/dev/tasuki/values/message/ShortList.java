@@ -12,6 +12,11 @@ public final class ShortList {
     return Text.inEnglish(ofTexts(all.stream().map(Text::literal).toList(), most));
   }
 
+  /** The same with commas between them, for a sentence in any language. */
+  public static Text inWords(List<String> all, int most) {
+    return Text.join(", ", ofTexts(all.stream().map(Text::literal).toList(), most));
+  }
+
   /** The same for texts. */
   public static List<Text> ofTexts(List<Text> all, int most) {
     return all.size() <= most

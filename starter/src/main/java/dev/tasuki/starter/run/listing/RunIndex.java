@@ -191,8 +191,7 @@ public final class RunIndex {
     if (found.size() > 1) {
       throw new RunbookException(
           RunbookError.RUN_UNKNOWN,
-          Text.of(
-              "run.ambiguous-id", text, found.size(), String.join(", ", ShortList.of(found, 5))));
+          Text.of("run.ambiguous-id", text, found.size(), ShortList.inWords(found, 5)));
     }
     return found.getFirst();
   }

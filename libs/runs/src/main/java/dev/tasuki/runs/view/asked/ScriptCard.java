@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.script.ScriptCode;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.FileReference;
 import dev.tasuki.values.type.VisibleText;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
 public record ScriptCard(String title, List<Listing> listings) {
   private static final List<String> CODE = List.of("script", "interpreter", "probe");
   private static final List<String> VARIABLES = List.of("env", "secrets");
+  private static final int MOST_TITLES = 2;
   private static final Pattern DETAIL = Pattern.compile("(?<=^|; )[a-z]+(?=: )");
 
   /** Lines that are shown in a fixed-width font. */
@@ -95,7 +97,12 @@ public record ScriptCard(String title, List<Listing> listings) {
     String title = steps.getFirst().title();
     if (steps.size() > 1) {
       texts.put(Text.of("asked.script.each"), differences(steps, places, variables));
-      title = Text.of("asked.script.steps", title, steps.size()).in(language);
+      List<String> titles = steps.stream().map(ShownScript::title).distinct().toList();
+      Text named =
+          titles.size() > MOST_TITLES
+              ? Text.literal(title)
+              : ShortList.inWords(titles, MOST_TITLES);
+      title = Text.of("asked.script.steps", named, steps.size()).in(language);
     }
     return new ScriptCard(
         title,
