@@ -5,6 +5,8 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -62,7 +64,22 @@ final class WaysOn {
               ? action.evidence().isEmpty()
               : !run.readers.any(node));
     }
-    return kind == Hold.Kind.STEP && mayBeMissing(node, kind) && asked(node);
+    return kind == Hold.Kind.STEP
+        && mayBeMissing(node, kind)
+        && asked(node)
+        && !hasUnapprovedUndo(node);
+  }
+
+  /**
+   * Whether a responder has replaced inputs that the undo would take, and no gate has passed them.
+   */
+  private boolean hasUnapprovedUndo(Node node) {
+    StepMemory step = run.step(node);
+    return run.memory.follows(RuleChange.DONE_NEEDS_APPROVED_INPUTS)
+        && node.gatekeeper().isPresent()
+        && !node.undo.isEmpty()
+        && !step.inputs.replaced().isEmpty()
+        && step.tries.approval().isEmpty();
   }
 
   private static boolean passable(Standstill by) {

@@ -111,7 +111,10 @@ public final class Locks {
     Instant next = run.memory.lastAsked.plusMillis(1);
     lock.asked = run.now.isBefore(next) ? next : run.now;
     run.memory.lastAsked = lock.asked;
-    run.memory.locks.put(key, lock);
+    LockMemory lost = run.memory.locks.put(key, lock);
+    if (lost != null && run.memory.follows(RuleChange.LOST_LOCK_STAYS_WITH_ITS_STEPS)) {
+      lost.users().forEach(path -> share(lock, path));
+    }
     request(key, lock);
     run.timer(owner, Purpose.LOCK_LATE, key, LONGEST, "the lock " + key + " is waited for");
   }
@@ -336,7 +339,18 @@ public final class Locks {
     if (!others) {
       List.copyOf(run.memory.locks.entrySet()).stream()
           .filter(e -> !e.getValue().held)
-          .forEach(e -> forget(e.getKey()));
+          .forEach(e -> withdraw(e.getKey(), e.getValue()));
+    }
+  }
+
+  /** After a reset, the run may hold the lock all the same, and its changes may be in flight. */
+  private void withdraw(String key, LockMemory lock) {
+    if (!run.memory.resets.isEmpty()
+        && run.memory.follows(RuleChange.LOST_LOCK_STAYS_WITH_ITS_STEPS)) {
+      dropTimer(key);
+      lock.lost = true;
+    } else {
+      forget(key);
     }
   }
 

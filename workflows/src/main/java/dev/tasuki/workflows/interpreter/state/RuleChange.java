@@ -148,7 +148,13 @@ public enum RuleChange {
    */
   REQUESTS_EXPIRE_WHILE_DRAINING(10),
   /** A run that is woken repeats its requests for locks, which a failover may have lost. */
-  WAKING_REPEATS_LOCK_REQUESTS(10);
+  WAKING_REPEATS_LOCK_REQUESTS(10),
+  /**
+   * Before, a step that asked for a lock again after a reset could release it under other steps.
+   */
+  LOST_LOCK_STAYS_WITH_ITS_STEPS(10),
+  /** Before, a change could be marked as done with inputs for which no undo had been approved. */
+  DONE_NEEDS_APPROVED_INPUTS(10);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;
