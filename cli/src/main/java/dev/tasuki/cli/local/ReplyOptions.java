@@ -28,7 +28,8 @@ final class ReplyOptions {
   @Option(
       names = "--confirm",
       paramLabel = "NAME",
-      description = "With --approve, the name of the target if the change cannot be undone.")
+      description =
+          "With --approve, the name that the request asks for if the change cannot be undone.")
   String confirm = "";
 
   @Option(

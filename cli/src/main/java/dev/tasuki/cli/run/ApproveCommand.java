@@ -16,7 +16,7 @@ public final class ApproveCommand extends DecisionCommand {
       names = "--confirm",
       paramLabel = "NAME",
       description =
-          "Name of the target. Required without a terminal if the change cannot be undone.")
+          "Name of the target, or of a runbook that has none. Required without a terminal if the change cannot be undone.")
   String confirm = "";
 
   @Option(
