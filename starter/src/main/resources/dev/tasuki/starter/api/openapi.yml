@@ -60,12 +60,12 @@ paths:
       parameters:
         - { name: state, in: query, schema: { $ref: "#/components/schemas/RunState" } }
         - { name: target, in: query, schema: { type: string } }
-        - { name: runbook, in: query, schema: { type: string } }
-        - { name: object, in: query, description: "A host, node, workload or other object that the run was about.", schema: { type: string } }
         - { name: person, in: query, description: "Who requested the run, opened it as a fix, or started it as an agent: a user, a client, or an integration such as alert:main.", schema: { type: string } }
         - { name: since, in: query, description: "Only runs started since then: a time, or how long ago.", schema: { type: string, examples: ["2h", "2026-12-18T15:00:00+09:00"] } }
         - { name: until, in: query, description: Only runs started until then., schema: { type: string } }
         - { name: page, in: query, schema: { type: integer, minimum: 1, maximum: 1000, default: 1 } }
+        - { name: runbook, in: query, schema: { type: string } }
+        - { name: object, in: query, description: "A host, node, workload or other object that the run was about.", schema: { type: string } }
       responses:
         "200":
           description: From Temporal's visibility store, which may lag briefly

@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
@@ -85,6 +87,29 @@ final class OpenApiTest {
         .isNotEmpty()
         .filteredOn(reference -> api.at(reference.substring(1)).isMissingNode())
         .isEmpty();
+  }
+
+  /** A generated client takes them by position, so a new one in between would shift the others. */
+  @ParameterizedTest
+  @CsvSource({
+    "runbooks, words",
+    "runs, state target person since until page",
+    "runs/{id}/output/{log}, after",
+    "incidents, all",
+    "incidents/{id}/report, id PaperFormat PaperLanguage PaperZone",
+    "incidents/{id}/summary, id worded PaperFormat PaperLanguage PaperZone",
+    "incident-figures, from until PaperFormat PaperLanguage PaperZone",
+    "failures, language",
+    "temporary, page",
+    "locks, page",
+    "alerts, integration outcome name limit"
+  })
+  void newParametersFollowTheReleasedOnes(String route, String released) throws IOException {
+    JsonNode path = parse(Files.readString(FILE)).path("paths").path("/api/v1/" + route);
+    assertThat(path.at("/get/parameters").valueStream())
+        .map(given -> given.path(given.has("$ref") ? "$ref" : "name").asText())
+        .map(name -> name.substring(name.lastIndexOf('/') + 1))
+        .startsWith(released.split(" ", -1));
   }
 
   @Test
