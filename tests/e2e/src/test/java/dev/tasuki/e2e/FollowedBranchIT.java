@@ -108,7 +108,8 @@ final class FollowedBranchIT {
     runs.approve(parked);
     assertThat(runs.awaitEnd(parked).state()).isEqualTo(RunState.DONE);
     assertThat(slack()).contains("Hello from one").doesNotContain("Hello from two");
-    assertThat(taro.say("show", parked)).contains(first + " of acme/runbooks:main");
+    assertThat(taro.say("show", parked))
+        .contains("commit " + first.substring(0, 12) + " of acme/runbooks:main");
     assertThat(taro.say("reload")).contains("Nothing has changed", second);
     eventually(() -> local("audit", "--kind", "runbooks", "--output", "json"), first, second);
     assertThat(journal())
