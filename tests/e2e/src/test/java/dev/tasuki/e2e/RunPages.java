@@ -100,10 +100,14 @@ final class RunPages {
     page.picture(file);
   }
 
-  /** What the UI asks of its maker's site is none of ours, and fails where there is no network. */
+  /**
+   * Two errors are the UI's own. Its news feed fails where there is no network, and on a busy
+   * machine it measures the frame of the details before that has loaded.
+   */
   void assertNoErrors() {
     assertThat(page.errors())
         .filteredOn(error -> !error.contains("https://newsfeed.temporal.io"))
+        .filteredOn(error -> !error.matches(".*'getComputedStyle'.* at ResizeObserver.*"))
         .as("errors of the page")
         .isEmpty();
   }
