@@ -235,7 +235,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
           take(interpreter, inbox.removeFirst());
         }
         while (!orders.isEmpty()) {
-          obey(orders.removeFirst());
+          obey(nextOrder());
         }
       } while (calls.answeredEarly());
       show(fine, state);
@@ -244,6 +244,19 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     fine.announcements().end();
     show(fine, state);
     Workflow.await(Workflow::isEveryHandlerFinished);
+  }
+
+  /**
+   * The end may add a warning, so it goes before the release of a lock. That takes another workflow
+   * task, and queries already show the run as ended meanwhile.
+   */
+  private RunOrder nextOrder() {
+    RunOrder next = orders.getFirst();
+    if (next instanceof RunOrder.ReleaseLock) {
+      next = orders.stream().filter(RunOrder.Finish.class::isInstance).findFirst().orElse(next);
+    }
+    orders.remove(next);
+    return next;
   }
 
   private static Event beginning(Started.Fine fine) {

@@ -2,6 +2,8 @@ package dev.tasuki.workflows.run;
 
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.gatedGroup;
+import static dev.tasuki.workflows.interpreter.SampleSteps.group;
+import static dev.tasuki.workflows.interpreter.SampleSteps.locked;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.problem.RunbookError;
@@ -15,6 +17,8 @@ import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.workflows.interpreter.SampleRunbooks;
+import io.temporal.api.enums.v1.EventType;
+import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.client.WorkflowStub;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -80,6 +84,29 @@ final class RunJournalTest extends OnTestServer {
         .startsWith("Needs attention: The journal has attempts")
         .contains("tasuki audit --run " + ID);
     replay(temporal.getWorkflowClient().fetchHistory(ID));
+  }
+
+  /** Whoever watches the run stops at the first view that shows its end. */
+  @Test
+  void theWarningIsThereBeforeTheRunWaitsForTheReleaseOfItsLock() throws Exception {
+    strangers.add("step-request-1");
+    WorkflowStub run =
+        start(
+            SampleRunbooks.of(group("act", locked("nodes"), action("cordon", "cordon"))),
+            ID,
+            false);
+
+    assertThat(run.getResult(RunOutcome.class).message()).startsWith("Needs attention");
+    assertThat(temporal.getWorkflowClient().fetchHistory(ID).getEvents())
+        .filteredOn(
+            event ->
+                event.hasSignalExternalWorkflowExecutionInitiatedEventAttributes()
+                    || event.getMarkerRecordedEventAttributes().toString().contains("forgotten"))
+        .extracting(HistoryEvent::getEventType)
+        .containsExactly(
+            EventType.EVENT_TYPE_MARKER_RECORDED,
+            EventType.EVENT_TYPE_SIGNAL_EXTERNAL_WORKFLOW_EXECUTION_INITIATED);
+    replays(ID);
   }
 
   @Test
