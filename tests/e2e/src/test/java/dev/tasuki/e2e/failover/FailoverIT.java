@@ -3,6 +3,7 @@ package dev.tasuki.e2e.failover;
 import static dev.tasuki.e2e.failover.Regions.await;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -51,6 +53,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FailoverIT {
   private Regions regions;
 
+  /** A test that fails may leave a side dead, and each later one would wait minutes for it. */
+  private boolean sideIsDead;
+
   /** What the old side has done by its end, of which the standby knows nothing. */
   private enum Lost {
     APPROVAL_AND_BOTH_CHANGES,
@@ -65,6 +70,11 @@ final class FailoverIT {
     assumeTrue(SshHosts.isPossible(), "hosts need root on Debian");
     regions = new Regions(folder);
     regions.start();
+  }
+
+  @BeforeEach
+  void needsBothSides() {
+    assumeFalse(sideIsDead, "an earlier test has failed, and has left a side dead");
   }
 
   @AfterAll
@@ -163,8 +173,13 @@ final class FailoverIT {
       // An attempt that has timed out under load asks on the old side too.
       new Responder(regions, responder.open).finishAll();
     }
-    regions.active.kill();
+    killActiveSide();
     release(lost != Lost.REQUEST_WITHOUT_EFFECT);
+  }
+
+  private void killActiveSide() {
+    sideIsDead = true;
+    regions.active.kill();
   }
 
   private void awaitAsked(List<String> entries, String step) {
@@ -212,6 +227,7 @@ final class FailoverIT {
     regions.standby.startTasuki();
     regions.connect();
     regions.awaitStandbyKnows(version);
+    sideIsDead = false;
   }
 
   @Test
@@ -245,7 +261,7 @@ final class FailoverIT {
     String forgotten = regions.active.start("fresh", "forgotten");
     await(() -> responder.show(forgotten), () -> regions.effects("forgotten-first") > 0);
     responder.order("freezes declare lost-freeze --environment staging --reason sale");
-    regions.active.kill();
+    killActiveSide();
 
     long version = takeOver(responder, "fresh-0");
     responder.order("resume " + aborted);
@@ -293,7 +309,7 @@ final class FailoverIT {
     responder.awaitRequest(run);
     regions.awaitReplicated(run);
     regions.disconnect();
-    regions.active.kill();
+    killActiveSide();
 
     long version = takeOver(responder, "fresh-beside");
     await(() -> responder.show(run), () -> responder.show(run).contains("not been replicated yet"));

@@ -87,8 +87,7 @@ final class Round {
         only(all, one -> one.at() == At.PROBING),
         one -> {
           one.enter();
-          one.breakConnection();
-          one.awaitProbe();
+          one.holdProbe();
         });
     Together.each(only(all, one -> one.at() != At.PROBING), Standing::enter);
     List<Standing> settling = only(all, one -> one.at().settling());

@@ -9,14 +9,16 @@ import dev.tasuki.runs.view.StepView;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Moment;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * One run on its way to where it shall stand when something is killed.
  *
  * @param entered where the step that is hit is held first, until all runs stand there
  * @param change where it is held after that
- * @param later where it is held after that again
+ * @param later where its probe is held, once it has come that far
  */
 record Standing(
     Rig rig,
@@ -26,7 +28,7 @@ record Standing(
     People people,
     Optional<Barrier> entered,
     Optional<Barrier> change,
-    Optional<Barrier> later) {
+    List<Barrier> later) {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   static Standing start(Rig rig, Plan plan, At at) {
@@ -48,10 +50,7 @@ record Standing(
           case AFTER_EFFECT, SETTLING, PROBING ->
               Optional.of(hold(rig, entry, Ask.What.CHANGE, Moment.AFTER_EFFECT));
         };
-    Optional<Barrier> later =
-        at == At.PROBING
-            ? Optional.of(hold(rig, entry, Ask.What.FIND, Moment.BEFORE_EFFECT))
-            : Optional.empty();
+    List<Barrier> later = new CopyOnWriteArrayList<>();
     var _ = rig.start(run, plan.runbook());
     return new Standing(rig, run, plan, at, rig.people(run, plan), entered, change, later);
   }
@@ -136,8 +135,15 @@ record Standing(
                                     && step.state() == StepState.UNKNOWN));
   }
 
-  void awaitProbe() {
-    later.ifPresent(barrier -> barrier.awaitReached(PATIENCE));
+  /**
+   * Breaks the connection, and holds the probe that follows. An earlier probe must pass: on a busy
+   * machine, an attempt can miss its heartbeats before it has sent its change.
+   */
+  void holdProbe() {
+    Barrier probe = hold(rig, plan.entry(run), Ask.What.FIND, Moment.BEFORE_EFFECT);
+    later.add(probe);
+    breakConnection();
+    probe.awaitReached(PATIENCE);
   }
 
   /** A person wants it ended, with everything taken back. */
@@ -155,12 +161,12 @@ record Standing(
   /** What becomes of its request when its sender is dead. */
   void senderDied() {
     change.ifPresent(at == At.ON_ITS_WAY ? Barrier::release : Barrier::drop);
-    later.ifPresent(Barrier::drop);
+    later.forEach(Barrier::drop);
   }
 
   void goOn() {
     change.ifPresent(Barrier::release);
-    later.ifPresent(Barrier::release);
+    later.forEach(Barrier::release);
   }
 
   /** Answers what it asks until it ends, and sees that everything happened once. */
