@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Writes many runbooks of 60 lines, to measure {@code tasuki check} with
- * (docs/develop/performance.md): no two have the same ids, parameters or expressions.
+ * Writes many runbooks of 60 lines, to measure {@code tasuki check} with: no two have the same ids,
+ * parameters or expressions.
  */
 final class ManyRunbooks {
   private ManyRunbooks() {}

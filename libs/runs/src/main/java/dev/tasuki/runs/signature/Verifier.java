@@ -20,7 +20,7 @@ import org.bouncycastle.crypto.signers.Ed25519Signer;
  * rotated. Thread-safe.
  *
  * <p>By Bouncy Castle, which takes an eighth of the JDK's time: runs check two signatures, and each
- * handler follows its call to them (docs/develop/performance.md).
+ * handler follows its call to them.
  */
 public final class Verifier {
   private final SortedMap<String, Ed25519PublicKeyParameters> keys = new TreeMap<>();
