@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What users install: unpacked, moved, and started by a Java that has no compiler. Its user begins
@@ -94,22 +96,40 @@ final class ArchiveIT {
         .contains("none.yml");
   }
 
-  @Test
-  void theReleasedMainClassOfRunbookTestsStillPlaysACase() throws Exception {
-    String typed =
-        """
-        cd "$0" && "$JAVA_HOME/bin/java" $JAVA_OPTS -cp "lib/sandbox-$1.jar:$(cat lib/sandbox.classpath)" \\
-          dev.tasuki.sandbox.testing.RunbookTestApplication \\
-          --case 'diagnose changes nothing' docs/examples/node-drain.test.yaml
-        echo "exit code $?"
-        """;
-
+  @ParameterizedTest
+  @ValueSource(strings = {"testing.RunbookTestApplication", "trial.TrialApplication"})
+  void theReleasedMainClassesOfRunbookTestsStillPlayACase(String name) throws Exception {
     assertThat(
-            run(
-                SharedRelease.QUICK_JVM,
-                List.of("sh", "-c", typed, installed.toString(), Release.VERSION)))
+            runMainClass(
+                "sandbox",
+                "dev.tasuki.sandbox." + name,
+                "--case 'diagnose changes nothing' docs/examples/node-drain.test.yaml"))
         .contains("passed")
         .endsWith("exit code 0\n");
+  }
+
+  @Test
+  void theReleasedMainClassOfAlertTestsStillSaysWhatWouldStart() throws Exception {
+    assertThat(
+            runMainClass(
+                "starter",
+                "dev.tasuki.starter.alert.AlertTrialApplication",
+                "docs/examples/alerts/alertmanager.json tasuki.yml alertmanager '' text"))
+        .contains("node-replace, trigger 1: would start on prod-a")
+        .endsWith("exit code 0\n");
+  }
+
+  private static String runMainClass(String module, String name, String arguments)
+      throws Exception {
+    String typed =
+        """
+        cd "$0" && "$JAVA_HOME/bin/java" $JAVA_OPTS -cp "lib/$1-$2.jar:$(cat "lib/$1.classpath")" %s %s
+        echo "exit code $?"
+        """
+            .formatted(name, arguments);
+    return run(
+        SharedRelease.QUICK_JVM,
+        List.of("sh", "-c", typed, installed.toString(), module, Release.VERSION));
   }
 
   @Test
