@@ -5,8 +5,10 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIS
 
 import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.TerminalLanguage;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.ErrorText;
 import java.io.BufferedReader;
 import java.io.Console;
@@ -18,6 +20,7 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.Arrays;
@@ -149,8 +152,20 @@ public final class Tasuki implements Runnable {
         terminal.complain("tasuki: " + known.error().id() + ": " + message);
         yield ExitCode.of(known.error()).number();
       }
+      case FileSystemException refused -> unusable(terminal, refused);
+      case UncheckedIOException wrapped
+          when wrapped.getCause() instanceof FileSystemException refused ->
+          unusable(terminal, refused);
       default -> InternalErrors.report(failure, terminal.environment(), terminal.err());
     };
+  }
+
+  /** A missing folder or a missing right is not a defect of Tasuki. */
+  private static int unusable(Terminal terminal, FileSystemException refused) {
+    String path = TerminalText.line(String.valueOf(refused.getFile()), 1_000);
+    Text message = Text.of("cli.files.unusable", path, CauseText.ofFile(refused));
+    terminal.complain("tasuki: " + message.in(terminal.language()));
+    return ExitCode.NO.number();
   }
 
   private static Terminal ofThisProcess() {

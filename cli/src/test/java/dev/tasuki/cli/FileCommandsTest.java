@@ -88,6 +88,21 @@ class FileCommandsTest {
   }
 
   @Test
+  void aPathThatCannotBeUsedIsNamedWithItsCause() throws IOException {
+    Path missing = folder.resolve("missing/starter.key");
+    Path belowAFile = Files.createFile(folder.resolve("file")).resolve("starter.key");
+
+    CommandRun first = CommandRun.of(Map.of(), "keys", "new", "--file", missing.toString());
+    CommandRun second = CommandRun.of(Map.of(), "keys", "new", "--file", belowAFile.toString());
+
+    assertThat(first.err)
+        .isEqualTo("tasuki: " + missing + " cannot be used: no such file or folder\n");
+    assertThat(first.code).isEqualTo(1);
+    assertThat(second.err).startsWith("tasuki: " + belowAFile + " cannot be used: ");
+    assertThat(second.code).isEqualTo(1);
+  }
+
+  @Test
   void theLinesOfANewHistoryKeyFitAndMistakesInThemAreNamed() throws IOException {
     Path file = folder.resolve("history.key");
     CommandRun made =
