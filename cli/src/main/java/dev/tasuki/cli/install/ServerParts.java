@@ -197,7 +197,7 @@ final class ServerParts implements AutoCloseable {
     supervisor.start(
         TEMPORAL,
         () ->
-            ChildProcess.service(
+            ChildProcess.serviceInOwnGroup(
                     TEMPORAL,
                     wanted
                         .server(TemporalProgram.choose(temporalPrograms, wanted.database()))

@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A process that does not outlive this JVM: a shutdown hook ends it, and should this JVM be killed,
@@ -109,11 +110,27 @@ public final class ChildProcess implements AutoCloseable {
    * @throws RunbookException with {@link RunbookError#TOOL_MISSING} when it cannot be started
    */
   public static ChildProcess service(String name, ProcessBuilder builder) {
+    return service(name, builder, List.of());
+  }
+
+  /**
+   * Starts a service that others need while they stop. A terminal sends Ctrl-C to a whole process
+   * group, so this one gets its own, on systems that have {@code setsid}.
+   */
+  public static ChildProcess serviceInOwnGroup(String name, ProcessBuilder builder) {
+    return service(
+        name,
+        builder,
+        SearchPath.find("/usr/bin:/bin", "setsid").map(Path::toString).stream().toList());
+  }
+
+  private static ChildProcess service(String name, ProcessBuilder builder, List<String> launcher) {
     List<String> command = builder.command();
     // A container may have no shell. Its processes end with the first one, which as a JVM would
     // never reap a watcher.
     if (ProcessHandle.current().pid() != 1 && Files.isExecutable(Path.of("/bin/sh"))) {
-      builder.command(guarded(name, command));
+      // The watcher moves with the service, so that it survives a kill of this JVM's whole group.
+      builder.command(Stream.concat(launcher.stream(), guarded(name, command).stream()).toList());
     }
     try {
       return new ChildProcess(

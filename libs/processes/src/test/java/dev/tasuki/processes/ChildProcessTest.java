@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ChildProcessTest {
@@ -70,6 +72,36 @@ class ChildProcessTest {
                   SOON,
                   () -> ProcessHandle.of(grandchild).filter(ProcessHandle::isAlive).isEmpty()))
           .isTrue();
+    }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aServiceInItsOwnGroupStillEndsWithTheGroupOfItsParent() throws Exception {
+    Path pid = folder.resolve("service.pid");
+    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+    try (ChildProcess parent =
+        start(
+            "setsid",
+            java.toString(),
+            "-Xmx32m",
+            "-cp",
+            System.getProperty("java.class.path"),
+            ParentOfOne.class.getName(),
+            pid.toString(),
+            "own-group")) {
+      parent.awaitReady(Duration.ofSeconds(30), () -> Files.exists(pid));
+      ProcessHandle service = ProcessHandle.of(Long.parseLong(Files.readString(pid))).orElseThrow();
+      assertThat(Await.until(SOON, () -> service.info().command().orElse("").endsWith("sleep")))
+          .isTrue();
+      String group =
+          Files.readString(Path.of("/proc/" + service.pid() + "/stat")).split(" ", -1)[4];
+      assertThat(group).isEqualTo(Long.toString(service.pid()));
+
+      assertThat(new ProcessBuilder("sh", "-c", "kill -KILL -" + parent.pid()).start().waitFor())
+          .isZero();
+
+      assertThat(Await.until(SOON, () -> !service.isAlive())).isTrue();
     }
   }
 
