@@ -165,8 +165,8 @@ act:
 
       # Merge, after approval.
       - set:
-          reasons: >-
-            translated((vars.grounds.en + [steps.trace.origin.en, steps.trace.note.en]).filter(s, s != "").join(" "))
+          reasons: >-                     # a long question is cut, so the note with its warnings comes first
+            translated(([steps.trace.note.en, steps.trace.origin.en] + vars.grounds.en).filter(s, s != "").join(" "))
           valueChange: >-                 # the difference that approvers see hides the value of a variable
             vars.edit.revert == "" ? vars.edit.from + " → " + vars.newValue : ""
       - id: running

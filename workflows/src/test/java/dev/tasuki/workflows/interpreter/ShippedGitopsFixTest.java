@@ -24,7 +24,7 @@ final class ShippedGitopsFixTest {
     return Json.tree(Json.read(json, TreeMap.class));
   }
 
-  private static String request(String language, String log) {
+  private static String request(String language, String note, String log) {
     SortedMap<String, Object> diagnosis =
         tree(
             """
@@ -41,7 +41,7 @@ final class ShippedGitopsFixTest {
     SortedMap<String, Object> trace =
         tree(
             """
-            {"way": "git", "origin": {"en": "%s", "ja": "コミット。"}, "note": {"en": "", "ja": ""},
+            {"way": "git", "origin": {"en": "%s", "ja": "コミット。"}, "note": {"en": "%4$s", "ja": ""},
              "deployer": %2$s, "nearest": %2$s,
              "fix": {"repository": "deploy", "base": "main", "revert": "%3$s", "at": "%3$s", "file": "", "field": "",
                      "from": "", "to": "", "subject": "Restore", "splices": [], "exclusions": [], "faults": []}}
@@ -49,7 +49,8 @@ final class ShippedGitopsFixTest {
                 .formatted(
                     COMMIT,
                     "{\"kind\": \"Application\", \"namespace\": \"argocd\", \"name\": \"shop\"}",
-                    "a".repeat(40)));
+                    "a".repeat(40),
+                    note));
     World world =
         new World(
             SHIPPED.pin(language),
@@ -86,13 +87,18 @@ final class ShippedGitopsFixTest {
   void theRequestQuotesTheLogAndSaysThatTheReleaseHadWorked() {
     String log = "fatal: the mail vendor has closed our contract, stopping";
 
-    assertThat(request("en", log))
-        .endsWith("to deploy? It crashes. %s %s %s".formatted(WORKED, log, COMMIT));
-    assertThat(request("ja", log)).endsWith("ますか？クラッシュしています。 40 分間は正常でした。 ログ。 コミット。");
+    assertThat(request("en", "", log))
+        .endsWith("to deploy? %s It crashes. %s %s".formatted(COMMIT, WORKED, log));
+    assertThat(request("ja", "", log)).endsWith("ますか？コミット。 クラッシュしています。 40 分間は正常でした。 ログ。");
   }
 
   @Test
-  void aLongLogDoesNotCrowdOutTheOtherEvidence() {
-    assertThat(request("en", "x".repeat(2000))).endsWith("x… " + COMMIT);
+  void aQuestionThatIsCutLosesItsLogInsteadOfTheWarningOrTheCommit() {
+    String note = "The release also changed a value. ".repeat(16) + "Warning: it may come back.";
+
+    assertThat(request("en", note, "x".repeat(2000)))
+        .contains(note, COMMIT, WORKED)
+        .endsWith("x…")
+        .hasSize(1000);
   }
 }
