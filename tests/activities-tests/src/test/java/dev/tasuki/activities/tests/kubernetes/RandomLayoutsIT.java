@@ -71,10 +71,14 @@ class RandomLayoutsIT {
     assertThat(WITHOUT_A_FIX).hasSizeLessThanOrEqualTo(COUNT / 20);
   }
 
-  /** Later layouts would otherwise have ever more Applications and Deployments beside them. */
+  /**
+   * Later layouts would otherwise have ever more Applications and Deployments beside them, and no
+   * address left for a Service.
+   */
   @AfterEach
   void removeTheObjects() {
     shop.client().apps().deployments().inNamespace(shop.namespace()).delete();
+    shop.client().services().inNamespace(shop.namespace()).delete();
     shop.client()
         .genericKubernetesResources("argoproj.io/v1alpha1", "Application")
         .inNamespace(shop.namespace())
