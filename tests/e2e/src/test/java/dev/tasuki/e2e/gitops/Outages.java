@@ -11,6 +11,7 @@ import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.controlplane.RealCluster;
 import dev.tasuki.sandbox.scenario.ScenarioSandbox;
+import dev.tasuki.testing.RenderTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,6 +69,8 @@ final class Outages implements AutoCloseable {
     List<Controller> needed =
         cases.stream().flatMap(one -> one.tool().controllers().stream()).distinct().toList();
     needed.forEach(Controller::built);
+    // The worker needs Helm and Kustomize to prove a fix in Git, whichever controller deploys it.
+    var _ = RenderTools.fetch();
     // Gitea runs as another user.
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
     try {
