@@ -8,6 +8,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.protocol.journal.StandingEntries;
 import dev.tasuki.protocol.policy.Quorum;
 import dev.tasuki.protocol.standing.StandingClaim;
@@ -196,18 +197,28 @@ public final class StandingCheck {
             .orElseThrow(() -> outside(request.id(), Text.of("standing.outside.use-over")));
     List<String> grantors = quorum(now, gate);
     List<String> objects = change.objects(call.run().workflowId());
-    if (!use.objects().containsAll(objects)) {
-      var _ =
-          count(
-              new StandingEvent.Used(
-                  request.id(),
-                  use.revision(),
-                  key(root),
-                  call.run().workflowId(),
-                  asked,
-                  objects));
+    if (!objects.isEmpty()) {
+      countObjects(
+          request,
+          use,
+          new StandingEvent.Used(
+              request.id(), use.revision(), key(root), call.run().workflowId(), asked, objects));
     }
     return grantors;
+  }
+
+  /**
+   * Temporal may lose a count, so the journal gets it before the change. The new reading compares
+   * the two, and refuses the change if Temporal has lost an earlier object.
+   */
+  private void countObjects(StandingRecord request, StandingUse before, StandingEvent.Used used) {
+    boolean counted = before.objects().containsAll(used.objects());
+    StandingUse use = counted ? before : count(used).useBy(used.run()).orElseThrow();
+    JournalEntry entry = StandingEntries.objects(request, use, watch.clock().instant());
+    if (!counted || watch.journal().recentIds(entry.id()).isEmpty()) {
+      watch.journal().append(entry);
+      var _ = current(request.id(), _ -> false);
+    }
   }
 
   /** Runs directly before a request is sent, however long the handler has prepared it. */

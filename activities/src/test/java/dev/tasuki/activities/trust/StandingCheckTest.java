@@ -12,6 +12,7 @@ import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.protocol.approval.GateRequest;
 import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.protocol.standing.StandingClaim;
 import dev.tasuki.protocol.standing.StandingJudge;
 import dev.tasuki.protocol.standing.StandingRegistry;
@@ -44,8 +45,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -76,11 +81,12 @@ final class StandingCheckTest {
           Forgery.REQUESTER,
           "nightly",
           Forgery.NOW);
+  private final KeptIds journal = new KeptIds();
   private Instant now = Forgery.NOW;
   private final StandingCheck check =
       new StandingCheck(
           new StandingJudge(installation, Forgery.KEYS.verifier()),
-          new StandingWatch(installation, Journal.NONE, () -> now),
+          new StandingWatch(installation, journal, () -> now),
           run,
           _ -> installation.oneOfSre,
           Forgery.QUEUE);
@@ -154,6 +160,20 @@ final class StandingCheckTest {
     assertThatThrownBy(() -> change(proof)).hasMessageContaining("The value of node");
     run.input.put("node", "ip-10-0-1-18");
     assertThatThrownBy(() -> change(proof)).hasMessageContaining("2 objects");
+  }
+
+  @Test
+  void anObjectThatTemporalHasLostSuspendsItBeforeAnotherIsChanged() {
+    StandingProof proof = claim(false).proof().orElseThrow();
+    StandingBoard beforeTheChange = installation.board;
+    assertThat(change(proof)).isNotEmpty();
+    now = now.plusSeconds(2);
+    assertThat(change(proof)).as("the same object again").isNotEmpty();
+
+    installation.board = beforeTheChange;
+    run.input.put("node", "ip-10-0-1-18");
+
+    assertThatThrownBy(() -> change(proof)).hasMessageContainingAll("suspended", "restored");
   }
 
   @Test
@@ -264,6 +284,26 @@ final class StandingCheckTest {
             Optional.empty(),
             Optional.empty(),
             List.of()));
+  }
+
+  private static final class KeptIds implements Journal {
+    private final NavigableSet<String> ids = new TreeSet<>();
+
+    @Override
+    public void append(List<JournalEntry> entries) {
+      entries.forEach(entry -> ids.add(entry.id()));
+    }
+
+    @Override
+    public CompletableFuture<Void> report(JournalEntry entry) {
+      append(entry);
+      return CompletableFuture.allOf();
+    }
+
+    @Override
+    public Set<String> recentIds(String prefix) {
+      return ids.subSet(prefix, prefix + Character.MAX_VALUE);
+    }
   }
 
   private final class Installation implements StandingRegistry, StandingSettings {

@@ -83,6 +83,35 @@ public final class StandingEntries {
     return entries.stream().map(it -> it.about(use.run().workflowId(), "")).toList();
   }
 
+  /** Records the objects that a use has counted so far, of which it must have one. */
+  public static JournalEntry objects(StandingRecord request, StandingUse use, Instant now) {
+    Text said =
+        Text.of("standing.counted", request.id(), use.objectCount(), request.terms().mostObjects());
+    return new JournalEntry(
+            objectIds(request.id(), use).getLast(),
+            KIND,
+            now,
+            "",
+            "",
+            "",
+            "",
+            "",
+            said.english(),
+            new TreeMap<>())
+        .about(use.run().workflowId(), "");
+  }
+
+  /** A use only adds objects. Each id stands for one of them and for all that came before it. */
+  private static List<String> objectIds(String id, StandingUse use) {
+    List<String> ids = new ArrayList<>();
+    String digest = "";
+    for (String object : use.objects()) {
+      digest = JournalEntry.shortDigest(digest + object);
+      ids.add(ofObjects(id, use) + digest);
+    }
+    return ids;
+  }
+
   public static JournalEntry suspension(StandingApproval approval, Text why, Instant now) {
     return new JournalEntry(
         ofRevision(approval.id(), approval.revision()) + "suspended",
@@ -102,7 +131,7 @@ public final class StandingEntries {
     return ids.stream().anyMatch(id -> id.startsWith(prefix));
   }
 
-  /** Whether the entries with these ids have a use or a suspension that the approval lacks. */
+  /** Whether these ids show a use, an object or a suspension that the approval lacks. */
   public static boolean areAhead(Set<String> ids, StandingApproval approval) {
     String revision = ofRevision(approval.id(), approval.revision());
     String use = revision + "use/";
@@ -111,7 +140,20 @@ public final class StandingEntries {
             .anyMatch(
                 id ->
                     id.startsWith(use)
-                        && Integer.parseInt(id.substring(use.length())) > approval.timesUsed());
+                        && Integer.parseInt(id.substring(use.length())) > approval.timesUsed())
+        || approval.uses().stream()
+            .filter(it -> it.open() && it.revision() == approval.revision())
+            .anyMatch(it -> lacksAnObject(ids, approval.id(), it));
+  }
+
+  private static boolean lacksAnObject(Set<String> ids, String id, StandingUse use) {
+    String prefix = ofObjects(id, use);
+    Set<String> known = Set.copyOf(objectIds(id, use));
+    return ids.stream().anyMatch(it -> it.startsWith(prefix) && !known.contains(it));
+  }
+
+  private static String ofObjects(String id, StandingUse use) {
+    return ofRevision(id, use.revision()) + "objects/" + use.number() + "/";
   }
 
   private static String ofRevision(String id, int revision) {

@@ -142,7 +142,7 @@ public record StandingApproval(
                         List.of(),
                         ""))
             .with(used);
-    int objects = BoundedChange.count(use.objects());
+    int objects = use.objectCount();
     if (objects > terms().mostObjects()) {
       throw refused(Text.of("standing.outside.objects", objects, terms().mostObjects()));
     }

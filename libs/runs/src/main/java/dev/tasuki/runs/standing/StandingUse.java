@@ -29,6 +29,10 @@ public record StandingUse(
     return !runs.isEmpty();
   }
 
+  public int objectCount() {
+    return BoundedChange.count(objects);
+  }
+
   StandingUse with(StandingEvent.Used used) {
     return new StandingUse(
         number,
