@@ -76,9 +76,19 @@ record HoldAnswers(Scene scene, StepId step, HeldStep held) {
         .orElse(Command.ABORT_AND_LEAVE);
   }
 
-  /** The effects that the hold is about, without those that an earlier retry has dealt with. */
+  /**
+   * The effects that the hold is about. An earlier retry has dealt with some, unless the hold says
+   * that the run may have forgotten them.
+   */
   private Stream<Effect> effects() {
-    return scene.targets.of(step).filter(effect -> !scene.statements.isDealtWith(effect));
+    boolean setBack = held.unknown() && held.whyText().english().contains("was set back");
+    return scene
+        .targets
+        .of(step)
+        .filter(
+            effect ->
+                !scene.statements.isDealtWith(effect)
+                    || (setBack && scene.statements.precedesASetBack(effect)));
   }
 
   /** Does the manual work that the command claims, and returns the fields that go with it. */

@@ -57,6 +57,7 @@ final class Statements {
   final Set<StepId> retriedInDoubt = new HashSet<>();
 
   private final Set<Effect> dealtWith = new HashSet<>();
+  private final Set<Effect> beforeASetBack = new HashSet<>();
   private final Scene scene;
 
   record Approval(String run, OpenApproval request, String by, Instant at) {}
@@ -77,6 +78,11 @@ final class Statements {
   /** A run that is set back asks again about what it has forgotten. */
   void setBack() {
     dealtWith.clear();
+    beforeASetBack.addAll(scene.targets.effects);
+  }
+
+  boolean precedesASetBack(Effect effect) {
+    return beforeASetBack.contains(effect);
   }
 
   void answered(StepId step, HeldStep held, Command command) {

@@ -184,9 +184,8 @@ final class CleanUpCalls {
           step.inputs.hint().map(hint -> Json.tree(LiveLine.addTo(hint, Text.EMPTY))));
       if (item.call().execution().equals(Optional.of(Execution.FORGOTTEN))
           && step.holds.current().filter(it -> it.kind() == Hold.Kind.UNKNOWN).isPresent()) {
-        Text why =
-            Text.of(
-                "run.unknown", run.templates.label(node(item)), Text.of("execution.none-running"));
+        Text because = LostAttempts.withReset(Text.of("execution.none-running"), step);
+        Text why = Text.of("run.unknown", run.templates.label(node(item)), because);
         step.say(why);
         step.holds.reword(why);
       }

@@ -56,7 +56,7 @@ final class LostAttempts {
     if (resets.precedesItsChange(node) && run.facts(node).repeat() != Repeat.SAFE) {
       // The target may still know the forgotten token, and would ignore a request that repeats it.
       step.newGroup();
-      askWhatHappened(node, Text.of("lost-attempt.changed-since"));
+      askWithLastAnswer(node, Text.of("lost-attempt.changed-since"));
       return;
     }
     if (node.action().probe().isPresent()
@@ -228,6 +228,17 @@ final class LostAttempts {
   }
 
   void askWhatHappened(Node node, Text because) {
+    askWithLastAnswer(node, withReset(because, run.step(node)));
+  }
+
+  /** After a reset, the question is about a forgotten attempt, and not about the latest retry. */
+  static Text withReset(Text because, StepMemory step) {
+    return step.resets.open().isPresent()
+        ? Text.join("; ", Text.of("lost-attempt.after-reset"), because)
+        : because;
+  }
+
+  private void askWithLastAnswer(Node node, Text because) {
     ask(
         node,
         run.step(node)
