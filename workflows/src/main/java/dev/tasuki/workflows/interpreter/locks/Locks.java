@@ -329,7 +329,7 @@ public final class Locks {
     return waits;
   }
 
-  /** Withdraws the pending lock requests, unless another step is also waiting for a lock. */
+  /** Withdraws the pending lock requests, unless another step or a cleanup is waiting too. */
   public void giveUp() {
     boolean others =
         run.tree.body().stream()
@@ -338,9 +338,14 @@ public final class Locks {
             > 1;
     if (!others) {
       List.copyOf(run.memory.locks.entrySet()).stream()
-          .filter(e -> !e.getValue().held)
+          .filter(e -> !e.getValue().held && !isAwaitedByCleanup(e.getKey()))
           .forEach(e -> withdraw(e.getKey(), e.getValue()));
     }
+  }
+
+  private boolean isAwaitedByCleanup(String key) {
+    return run.memory.cleanupsAtLocks.stream()
+        .anyMatch(path -> wants(run.tree.node(path).origin.orElseThrow(), key));
   }
 
   /** After a reset, the run may hold the lock all the same, and its changes may be in flight. */
