@@ -75,6 +75,9 @@ final class ProvenHistoriesIT {
   private Path stored;
   private String storedText;
 
+  /** On a busy machine, a run misses a heartbeat and repeats its attempt, so there may be two. */
+  private List<String> genuineIntents;
+
   @BeforeAll
   void parkRunsAndWriteBehindTheirBacks(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
       throws Exception {
@@ -92,6 +95,7 @@ final class ProvenHistoriesIT {
     DecisionRequest denial = decision(editedDecision, Verdict.DENY);
 
     sandbox.killWorker();
+    genuineIntents = intents(interpreted);
     writeToNamespace();
     writeToPayloadStore();
     decide(honest, approval);
@@ -234,6 +238,10 @@ final class ProvenHistoriesIT {
         .isTrue();
   }
 
+  private List<String> intents(String run) {
+    return files.journalled(run).stream().filter(entry -> entry.startsWith("intent")).toList();
+  }
+
   private void assertDone(String run) {
     assertThat(other.awaitEnd(run).state()).isEqualTo(RunState.DONE);
     other.assertUntouched();
@@ -253,7 +261,7 @@ final class ProvenHistoriesIT {
   void whoPlaysTheInterpreterCanCallNeitherHandlersNorTheEngine() {
     awaitEvents(interpreted, 4, "type: \"TSK339\"");
     awaitEvents(interpreted, 5, "EVENT_TYPE_ACTIVITY_TASK_FAILED");
-    assertThat(files.journalled(interpreted)).containsOnlyOnce("intent first");
+    assertThat(intents(interpreted)).contains("intent first").isEqualTo(genuineIntents);
     files.awaitLine("journal", "TSK339", interpreted, "call tasuki.announce");
     other.assertUntouched();
   }
