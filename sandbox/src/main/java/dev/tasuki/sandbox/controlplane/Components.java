@@ -126,6 +126,8 @@ final class Components {
             "--token-auth-file=" + credentials.tokenFile(),
             "--authorization-mode=RBAC",
             "--allow-privileged=true",
+            // On a busy machine, Kubernetes would remove a node's pods before a slow drain does.
+            "--default-not-ready-toleration-seconds=3600",
             // The nodes' names are no names on this machine.
             "--kubelet-preferred-address-types=InternalIP",
             "--audit-policy-file=" + folder.resolve("audit-policy.yaml"),
