@@ -2,7 +2,9 @@ package dev.tasuki.activities.tests.kubernetes;
 
 import dev.tasuki.catalogue.kubernetes.ListObjects;
 import dev.tasuki.sandbox.controlplane.ApiAccess;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
+import java.net.http.HttpTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +17,8 @@ import java.util.List;
 final class ListedPods {
   /** Before what it says; logs go the same way. */
   static final String SAYS = "listed: ";
+
+  private static final int ATTEMPTS = 5;
 
   private ListedPods() {}
 
@@ -35,7 +39,20 @@ final class ListedPods {
     }
   }
 
+  /** Like the engine, it repeats a read that has timed out, as happens on a busy machine. */
   private static int list(HandlersOnCluster handlers, String selector) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return listOnce(handlers, selector);
+      } catch (KubernetesClientException e) {
+        if (attempt == ATTEMPTS || !(e.getCause() instanceof HttpTimeoutException)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private static int listOnce(HandlersOnCluster handlers, String selector) {
     return handlers
         .output(
             ListObjects.CONTRACT,

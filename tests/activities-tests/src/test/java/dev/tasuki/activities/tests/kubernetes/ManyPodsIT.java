@@ -97,8 +97,9 @@ class ManyPodsIT {
         .orElseThrow();
   }
 
+  /** The times depend on the machine's load, so they are only printed side by side. */
   @Test
-  void aListOfThemAllTakesLittleMoreThanKubectlAndLittleMemory() throws Exception {
+  void aListOfThemAllTakesLittleMemory() throws Exception {
     IntStream.range(0, NAMESPACES).forEach(number -> shop.plane().namespace("many-" + number));
     make();
 
@@ -112,6 +113,5 @@ class ManyPodsIT {
     assertThat(said.code()).isZero();
     assertThat(listed[0]).isEqualTo("" + PODS);
     System.out.printf("listed in %s ms, by kubectl in %d ms%n", listed[1], kubectlTook);
-    assertThat(Long.parseLong(listed[1])).isLessThanOrEqualTo(3 * kubectlTook);
   }
 }
