@@ -1,7 +1,9 @@
 package dev.tasuki.e2e.temporal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.processes.Await;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
@@ -11,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -43,6 +46,24 @@ final class BilledActions {
     String metrics = metrics(server);
     counts.put("queries", requests(metrics, "QueryWorkflow"));
     counts.put("heartbeats", requests(metrics, "RecordActivityTaskHeartbeat"));
+    return counts;
+  }
+
+  /**
+   * The counts once the applications have made their first reads. Those follow their readiness by
+   * up to a round of 10 s.
+   */
+  static SortedMap<String, Long> afterTheStart(SecuredServer server) {
+    SortedMap<String, Long> counts = new TreeMap<>();
+    boolean settled =
+        Await.until(
+            Duration.ofMinutes(1),
+            () -> {
+              counts.putAll(of(server));
+              Await.pause(Duration.ofSeconds(20));
+              return since(counts, server).isEmpty();
+            });
+    assertThat(settled).as("the counts stop growing: %s", counts).isTrue();
     return counts;
   }
 

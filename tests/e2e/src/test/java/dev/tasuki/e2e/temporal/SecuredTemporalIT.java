@@ -116,7 +116,7 @@ final class SecuredTemporalIT {
               "has the search attribute of runs",
               "\"s3://payloads/payloads\" can be read and written");
 
-      SortedMap<String, Long> started = BilledActions.of(server);
+      SortedMap<String, Long> started = BilledActions.afterTheStart(server);
       Await.pause(Duration.ofSeconds(70));
       assertThat(BilledActions.since(started, server)).as("while idle").isEmpty();
 
