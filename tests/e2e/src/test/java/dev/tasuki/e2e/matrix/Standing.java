@@ -109,11 +109,14 @@ record Standing(
         .anyMatch(held -> held.code().equals(RunbookError.TARGET_DENIED.id()));
   }
 
-  /** Comes to the moment itself. */
+  /**
+   * Comes to the moment itself. On a busy machine, the attempt may have missed its heartbeats while
+   * it waited, and then the run may ask whether it happened.
+   */
   void enter() {
     if (at != At.BEFORE_CALL) {
       entered.ifPresent(Barrier::release);
-      change.ifPresent(barrier -> barrier.awaitReached(PATIENCE));
+      change.ifPresent(barrier -> people.attendUntil("sends " + plan.path(), barrier::reached));
     }
   }
 
