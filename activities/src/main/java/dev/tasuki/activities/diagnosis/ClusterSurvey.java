@@ -35,7 +35,8 @@ public record ClusterSurvey(
    *
    * @param lackingPods its workloads that have fewer pods available than they want
    * @param down how many of those have none
-   * @param warnings its fresh Warning events
+   * @param warnings the fresh Warning events of its objects; Kubernetes also keeps those of nodes
+   *     in {@code default}
    */
   public record NamespaceState(
       String name, List<String> lackingPods, long down, long warnings, long workloads) {
@@ -87,7 +88,7 @@ public record ClusterSurvey(
     List<Workload> lacking = workloads.stream().filter(Workload::lacksPods).toList();
     long warnings =
         objects.stream()
-            .filter(one -> one.is("Event"))
+            .filter(one -> one.is("Event") && one.text("/involvedObject/namespace").equals(name))
             .map(ApiEvent::new)
             .filter(event -> event.isWarning() && event.at().plus(FRESH).isAfter(now))
             .count();
