@@ -18,6 +18,7 @@ import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.protocol.notice.PageRequest;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.testrunner.simulation.SimulatedClock;
+import dev.tasuki.values.time.LoadAwareDeadline;
 import dev.tasuki.worker.TemporalHistories;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.lock.FairLock;
@@ -179,8 +180,20 @@ final class RealTemporal implements Engine, AutoCloseable {
             .build());
   }
 
+  /** A query's limit is in real time, so on a busy machine it is asked again. */
   RunView view(String run) {
-    return client.newUntypedWorkflowStub(run).query(RunOperations.VIEW, RunView.class);
+    LoadAwareDeadline deadline = LoadAwareDeadline.after(Duration.ofMinutes(2));
+    while (true) {
+      try {
+        return client.newUntypedWorkflowStub(run).query(RunOperations.VIEW, RunView.class);
+      } catch (WorkflowServiceException e) {
+        if (Status.fromThrowable(e).getCode() != Status.Code.DEADLINE_EXCEEDED
+            || deadline.hasPassed()) {
+          throw e;
+        }
+        System.out.println("A query of the run " + run + " has timed out, and is asked again.");
+      }
+    }
   }
 
   List<RunView> views() {
