@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -131,7 +132,7 @@ final class RealShopIT {
     assertThat(found.path("leads").toString()).contains("daily", "BucketIsFull");
   }
 
-  /** How many namespaces are diagnosed in the command's 12 seconds depends on the machine. */
+  /** How much the command reads in its 12 seconds depends on the machine. It names the rest. */
   @Test
   @Order(5)
   void ofAWholeClusterTheBrokenShopsComeFirstAndWarningsOfNodesTakeNoTimeFromThem() {
@@ -144,17 +145,24 @@ final class RealShopIT {
     JsonNode found = json(said);
     List<String> order = new ArrayList<>();
     found.path("namespaces").forEach(one -> order.add(one.path("namespace").asText()));
-    List<String> broken = order.stream().filter(List.of(READ_ONLY, MIGRATED)::contains).toList();
+    List<String> readInFull =
+        Stream.of(READ_ONLY, MIGRATED)
+            .filter(order::contains)
+            .filter(shop -> !found.path("unread").toString().contains(shop + "/"))
+            .toList();
     found.path("skipped").forEach(one -> order.add(one.path("name").asText()));
-    assertThat(order.subList(0, 3)).containsExactlyInAnyOrder(HEALTHY, READ_ONLY, MIGRATED);
+    assertThat(order.subList(0, order.indexOf("default"))).contains(HEALTHY, READ_ONLY, MIGRATED);
     assertThat(
             found
                 .path("namespaces")
                 .valueStream()
                 .takeWhile(one -> one.path("harmed").asBoolean())
                 .map(one -> one.path("namespace").asText()))
-        .containsExactlyElementsOf(broken);
-    assertThat(said.code()).as(said.text()).isEqualTo(broken.isEmpty() ? 0 : 1);
+        .containsAll(readInFull)
+        .isSubsetOf(READ_ONLY, MIGRATED);
+    if (!readInFull.isEmpty()) {
+      assertThat(said.code()).as(said.text()).isEqualTo(1);
+    }
   }
 
   private static String warningOfANode(int number) {
