@@ -89,7 +89,7 @@ final class Rig implements AutoCloseable {
             WorkflowServiceStubsOptions.newBuilder()
                 .setSystemInfoTimeout(Duration.ofMinutes(1))
                 .setTarget("127.0.0.1:" + port)
-                .setRpcTimeout(Duration.ofSeconds(5))
+                .setRpcTimeout(Duration.ofMinutes(1))
                 .build());
     this.client =
         WorkflowClient.newInstance(
