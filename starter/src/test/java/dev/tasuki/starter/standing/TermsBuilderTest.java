@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.StandingRequest;
@@ -23,7 +22,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -186,10 +184,10 @@ final class TermsBuilderTest {
         Files.writeString(
             folder.resolve("tasuki.yml"), ResourceText.of(getClass(), "settings.yml"));
     var loaded = ConfigurationReader.read(file, new TreeMap<>());
-    ConfiguredStanding settings =
-        new ConfiguredStanding(
-            loaded.configuration().orElseThrow(() -> new AssertionError(loaded.problems())));
-    Library library = Library.load(List.of(runbooks), StandardCatalogue.get());
+    var configuration =
+        loaded.configuration().orElseThrow(() -> new AssertionError(loaded.problems()));
+    ConfiguredStanding settings = new ConfiguredStanding(configuration);
+    Library library = Library.load(configuration);
     PinnedRunbook pinned =
         library.find("tidy").orElseThrow(() -> new AssertionError(library.problems())).pin();
     Map<String, Object> values =
