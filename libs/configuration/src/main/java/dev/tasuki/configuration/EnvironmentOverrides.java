@@ -118,9 +118,10 @@ public final class EnvironmentOverrides {
 
   /** Whether a variable of this name overrides a key, in any file that has that key. */
   public static boolean overrides(String name) {
-    return KEYS.stream()
-        .map(key -> variable(List.of(key.replace("[]", "").split("\\."))))
-        .anyMatch(variable -> name.matches(variable.replace("*", ".+")));
+    return name.startsWith(PREFIX)
+        && KEYS.stream()
+            .map(key -> variable(List.of(key.replace("[]", "").split("\\."))))
+            .anyMatch(variable -> name.matches(variable.replace("*", ".+")));
   }
 
   /** The root with every override in it; what is no mapping is left for the reader to refuse. */

@@ -67,14 +67,21 @@ public final class Text {
    * @throws IllegalArgumentException if there is no such key, or it needs more arguments
    */
   public static Text of(String key, @Nullable Object... arguments) {
-    List<Text> parts = Arrays.stream(arguments).map(Text::argument).toList();
-    String english =
-        Bundles.fill(key, inEnglish(parts), Locale.ENGLISH)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "no text \"%s\" with %d arguments".formatted(key, parts.size())));
-    return new Text(form(StoredKeys.storedName(key), parts), english);
+    // Every text passes through here, and streams would take half of the time.
+    Object[] form = new Object[arguments.length + 1];
+    List<String> parts = new ArrayList<>(arguments.length);
+    form[0] = StoredKeys.storedName(key);
+    for (int at = 0; at < arguments.length; at++) {
+      Text part = argument(arguments[at]);
+      form[at + 1] = part.form;
+      parts.add(part.english);
+    }
+    Optional<String> english = Bundles.fill(key, parts, Locale.ENGLISH);
+    if (english.isEmpty()) {
+      throw new IllegalArgumentException(
+          "no text \"%s\" with %d arguments".formatted(key, parts.size()));
+    }
+    return new Text(List.of(form), english.get());
   }
 
   /** Whether a key has a sentence. This is for keys that end in a word from an open set. */

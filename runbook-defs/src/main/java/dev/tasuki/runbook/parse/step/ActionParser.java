@@ -67,7 +67,9 @@ public final class ActionParser {
     Optional<String> condition = reader.text("until");
     if (condition.isEmpty()) {
       for (String key : WITH_UNTIL) {
-        file.misplaced(reader, key, Text.of("until.missing", key));
+        if (reader.find(key).isPresent()) {
+          file.misplaced(reader, key, Text.of("until.missing", key));
+        }
       }
       return Optional.empty();
     }
