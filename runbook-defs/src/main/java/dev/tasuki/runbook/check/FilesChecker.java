@@ -114,7 +114,7 @@ public final class FilesChecker {
       Catalogue catalogue,
       Optional<TasukiConfiguration> configuration) {
     List<List<YamlFile>> files =
-        layers.stream().map(layer -> EachFile.map(layer, YamlFile::read)).toList();
+        layers.stream().map(layer -> EachFile.map(layer, ShippedYaml::read)).toList();
     return check(LiteralInputs.loaded(files), Adjustment.NONE, catalogue, configuration);
   }
 
