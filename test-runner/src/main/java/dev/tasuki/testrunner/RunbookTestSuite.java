@@ -45,12 +45,21 @@ public final class RunbookTestSuite {
       List<Path> folders,
       Catalogue catalogue,
       Optional<TasukiConfiguration> settings) {
-    Library library = Library.withSettings(folders(paths, folders), catalogue, settings);
-    List<RunbookTestFile> files = new ArrayList<>();
-    for (SourceText source : sources(paths)) {
-      files.add(RunbookTestFile.read(source, library));
-    }
-    return files;
+    List<Path> all = folders(paths, folders);
+    List<SourceText> tests = sources(paths);
+    List<RunbookTestFile> files = read(tests, Library.neededBy(tests, all, catalogue, settings));
+    // The nearest name to an unknown one may be that of any shipped file.
+    return files.stream().anyMatch(RunbookTestSuite::lacksItsRunbook)
+        ? read(tests, Library.withSettings(all, catalogue, settings))
+        : files;
+  }
+
+  private static List<RunbookTestFile> read(List<SourceText> tests, Library library) {
+    return tests.stream().map(test -> RunbookTestFile.read(test, library)).toList();
+  }
+
+  private static boolean lacksItsRunbook(RunbookTestFile file) {
+    return file.problems().stream().anyMatch(one -> one.code() == RunbookError.RUNBOOK_UNKNOWN);
   }
 
   /** None inside another, so that no file is read twice. */

@@ -151,6 +151,26 @@ public final class Library {
         Optional.empty());
   }
 
+  /**
+   * As {@link #withSettings}, with only the shipped files that the folders, the settings or these
+   * tests may use. The hint for an unknown name therefore misses the others.
+   */
+  public static Library neededBy(
+      List<SourceText> tests,
+      List<Path> folders,
+      Catalogue catalogue,
+      Optional<TasukiConfiguration> settings) {
+    Problems problems = new Problems();
+    return of(
+        RunbookFolders.read(folders, problems),
+        problems,
+        catalogue,
+        Optional.empty(),
+        settings,
+        Optional.empty(),
+        Optional.of(tests));
+  }
+
   private static Library of(
       List<SourceText> own,
       Problems problems,
@@ -158,11 +178,24 @@ public final class Library {
       Optional<TasukiConfiguration> configuration,
       Optional<TasukiConfiguration> settings,
       Optional<BundleOrigin> bundle) {
+    return of(own, problems, catalogue, configuration, settings, bundle, Optional.empty());
+  }
 
+  private static Library of(
+      List<SourceText> own,
+      Problems problems,
+      Catalogue catalogue,
+      Optional<TasukiConfiguration> configuration,
+      Optional<TasukiConfiguration> settings,
+      Optional<BundleOrigin> bundle,
+      Optional<List<SourceText>> onlyFor) {
     Set<String> chosen = ShippedFiles.chosen(configuration, problems);
+    List<String> named = Customised.named(settings);
     List<SourceText> shipped =
-        ShippedFiles.needed(
-            Stream.concat(chosen.stream(), Customised.named(settings).stream()).toList(), own);
+        onlyFor.isPresent()
+            ? ShippedFiles.needed(
+                named, Stream.concat(own.stream(), onlyFor.get().stream()).toList())
+            : ShippedFiles.needed(Stream.concat(chosen.stream(), named.stream()).toList(), own);
     Set<String> unwanted =
         ShippedFiles.folders().keySet().stream()
             .filter(id -> !chosen.contains(id))
