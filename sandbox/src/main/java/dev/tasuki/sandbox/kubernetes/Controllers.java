@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -156,20 +157,19 @@ final class Controllers {
 
   private void daemons() {
     for (ObjectNode set : store.all(Resource.DAEMON_SETS)) {
-      List<ObjectNode> present = pods(set);
-      for (ObjectNode node : store.all(Resource.NODES)) {
-        String name = Fields.name(node);
-        if (present.stream().noneMatch(pod -> pod.at("/spec/nodeName").asText().equals(name))) {
-          make(set, Fields.name(set) + "-" + suffix(), name);
-        }
+      Set<String> served =
+          pods(set).stream()
+              .map(pod -> pod.at("/spec/nodeName").asText())
+              .collect(Collectors.toSet());
+      for (ObjectNode node : store.all(Resource.NODES, it -> !served.contains(Fields.name(it)))) {
+        make(set, Fields.name(set) + "-" + suffix(), Fields.name(node));
       }
     }
   }
 
   private List<ObjectNode> pods(ObjectNode owner) {
-    return store.all(Resource.PODS).stream()
-        .filter(pod -> Fields.ownedBy(pod, Fields.uid(owner)))
-        .toList();
+    String uid = Fields.uid(owner);
+    return store.all(Resource.PODS, pod -> Fields.ownedBy(pod, uid));
   }
 
   private void make(ObjectNode owner, String name, String node) {
@@ -188,8 +188,8 @@ final class Controllers {
   }
 
   private void place() {
-    for (ObjectNode pod : store.all(Resource.PODS)) {
-      if (!pod.at("/spec").has("nodeName") && !Fields.terminating(pod)) {
+    for (ObjectNode pod : store.all(Resource.PODS, it -> !it.path("spec").has("nodeName"))) {
+      if (!Fields.terminating(pod)) {
         emptiestNode()
             .ifPresent(
                 node -> {
@@ -217,11 +217,9 @@ final class Controllers {
   }
 
   private void ready() {
-    for (ObjectNode pod : store.all(Resource.PODS)) {
-      if (pod.at("/status/phase").asText().equals("Pending")
-          && pod.at("/spec").has("nodeName")
-          && !Fields.terminating(pod)
-          && isDue(pod)) {
+    for (ObjectNode pod :
+        store.all(Resource.PODS, it -> it.at("/status/phase").asText().equals("Pending"))) {
+      if (pod.at("/spec").has("nodeName") && !Fields.terminating(pod) && isDue(pod)) {
         due.remove(Fields.uid(pod));
         Manifests.running(pod);
         store.put(Resource.PODS, pod);

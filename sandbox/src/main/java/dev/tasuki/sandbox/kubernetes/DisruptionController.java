@@ -33,11 +33,12 @@ final class DisruptionController {
 
   private void status(ObjectNode budget) {
     List<ObjectNode> pods =
-        store.all(Resource.PODS).stream()
-            .filter(pod -> Fields.namespace(pod).equals(Fields.namespace(budget)))
-            .filter(pod -> Selectors.matches(budget.at("/spec/selector"), pod))
-            .filter(pod -> !Fields.finished(pod))
-            .toList();
+        store.all(
+            Resource.PODS,
+            pod ->
+                Fields.namespace(pod).equals(Fields.namespace(budget))
+                    && Selectors.matches(budget.at("/spec/selector"), pod)
+                    && !Fields.finished(pod));
     int healthy =
         (int)
             pods.stream()

@@ -71,13 +71,12 @@ final class KubernetesApi {
           405, "MethodNotAllowed", "this fake API server does not support watches; list again");
     }
     List<ObjectNode> fitting =
-        store.all(path.resource()).stream()
-            .filter(
-                each ->
-                    path.namespace().isEmpty() || Fields.namespace(each).equals(path.namespace()))
-            .filter(each -> Selectors.labels(query.getOrDefault("labelSelector", ""), each))
-            .filter(each -> Selectors.fields(query.getOrDefault("fieldSelector", ""), each))
-            .toList();
+        store.all(
+            path.resource(),
+            each ->
+                (path.namespace().isEmpty() || Fields.namespace(each).equals(path.namespace()))
+                    && Selectors.labels(query.getOrDefault("labelSelector", ""), each)
+                    && Selectors.fields(query.getOrDefault("fieldSelector", ""), each));
     String after = query.getOrDefault("continue", "");
     List<ObjectNode> rest =
         fitting.stream()

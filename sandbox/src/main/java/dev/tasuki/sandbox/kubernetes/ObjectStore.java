@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * The objects, by resource and key. Not thread-safe: callers hold the fake's lock, and whoever
@@ -39,6 +40,11 @@ final class ObjectStore {
   /** Copies, by key. */
   List<ObjectNode> all(Resource resource) {
     return of(resource).values().stream().map(ObjectNode::deepCopy).toList();
+  }
+
+  /** Copies of those that meet a condition, which must not change them. */
+  List<ObjectNode> all(Resource resource, Predicate<ObjectNode> wanted) {
+    return of(resource).values().stream().filter(wanted).map(ObjectNode::deepCopy).toList();
   }
 
   /** Stores a new object and gives it UID, version and time of creation. */

@@ -51,14 +51,15 @@ public record Recovery(
    * made unhealthy.
    */
   public static Recovery ofSomeNode(Sandbox sandbox) {
+    List<? extends JsonNode> pods = sandbox.kubernetes().pods();
     JsonNode object =
         sandbox.kubernetes().nodes().stream()
             .filter(Recovery::ready)
             .filter(node -> untouched(sandbox, node.at("/metadata/name").asText()))
-            .filter(node -> !evictable(sandbox, node.at("/metadata/name").asText()).isEmpty())
+            .filter(node -> !evictable(pods, node.at("/metadata/name").asText()).isEmpty())
             .min(
                 Comparator.comparing(
-                    node -> !isKeptByTheBudget(sandbox, node.at("/metadata/name").asText())))
+                    node -> !isKeptByTheBudget(pods, node.at("/metadata/name").asText())))
             .orElseThrow();
     return of(sandbox, object);
   }
@@ -90,27 +91,25 @@ public record Recovery(
         sandbox,
         name,
         provider.substring(provider.lastIndexOf('/') + 1),
-        evictable(sandbox, name),
+        evictable(sandbox.kubernetes().pods(), name),
         Instant.now().minusSeconds(900));
   }
 
-  private static List<String> evictable(Sandbox sandbox, String node) {
-    return evictablePods(sandbox, node)
-        .map(pod -> pod.at("/metadata/uid").asText())
-        .sorted()
-        .toList();
+  private static List<String> evictable(List<? extends JsonNode> pods, String node) {
+    return evictablePods(pods, node).map(pod -> pod.at("/metadata/uid").asText()).sorted().toList();
   }
 
-  private static Stream<? extends JsonNode> evictablePods(Sandbox sandbox, String node) {
-    return sandbox.kubernetes().pods().stream()
+  private static Stream<? extends JsonNode> evictablePods(
+      List<? extends JsonNode> pods, String node) {
+    return pods.stream()
         .filter(pod -> pod.at("/spec/nodeName").asText().equals(node))
         .filter(pod -> !pod.at("/metadata/ownerReferences/0/kind").asText().equals("DaemonSet"));
   }
 
   /** A pod that no budget keeps would go also while evictions are blocked. */
-  private static boolean isKeptByTheBudget(Sandbox sandbox, String node) {
+  private static boolean isKeptByTheBudget(List<? extends JsonNode> pods, String node) {
     Set<String> apps =
-        evictablePods(sandbox, node)
+        evictablePods(pods, node)
             .map(pod -> pod.at("/metadata/labels/app").asText())
             .collect(Collectors.toUnmodifiableSet());
     return apps.equals(Set.of("web"));
@@ -156,7 +155,7 @@ public record Recovery(
 
   /** Likewise, until a budget stands in the way of its drain; evictions stay blocked. */
   String beginBlocked() {
-    assertThat(isKeptByTheBudget(sandbox, node)).isTrue();
+    assertThat(isKeptByTheBudget(sandbox.kubernetes().pods(), node)).isTrue();
     sandbox.blockEvictions();
     String run = begin();
     var _ = await(run, "names the budget", view -> Json.write(view).contains("budget"));
