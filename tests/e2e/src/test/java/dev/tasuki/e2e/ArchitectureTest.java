@@ -158,15 +158,13 @@ final class ArchitectureTest {
   /** These read what earlier releases stored without a key. New data has keys, so add no class. */
   @Test
   void onlyReadersOfStoredEnglishTranslateItByMatching() {
+    Pattern matching =
+        Pattern.compile(
+            "[.](Text.unkeyed|Text.ofPinnedContract|Sentences[.]|RunbookException.<init>.*String)");
     assertThat(
             MAIN.stream()
                 .flatMap(type -> type.getAccessesFromSelf().stream())
-                .filter(
-                    call ->
-                        call.getTarget()
-                            .getFullName()
-                            .matches(
-                                ".*[.](Text.unkeyed|Text.ofPinnedContract|Sentences[.]|RunbookException.<init>.*String).*"))
+                .filter(call -> matching.matcher(call.getTarget().getFullName()).find())
                 .filter(call -> !call.getOriginOwner().equals(call.getTargetOwner()))
                 .map(call -> call.getOriginOwner().getSimpleName())
                 .distinct())
