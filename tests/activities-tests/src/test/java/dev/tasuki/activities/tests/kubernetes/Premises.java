@@ -41,6 +41,26 @@ record Premises(ControlPlane plane, KubernetesClient client, String namespace, L
 
   @Override
   public void close() {
-    client.close();
+    try (client) {
+      if (!client
+          .pods()
+          .inNamespace(namespace)
+          .withField("spec.nodeName", "")
+          .list()
+          .getItems()
+          .isEmpty()) {
+        removeWorkloads();
+      }
+    }
+  }
+
+  /**
+   * The scheduler would try a waiting pod again for each node that a later test adds. Deleting
+   * every namespace would cost even more.
+   */
+  private void removeWorkloads() {
+    client.apps().deployments().inNamespace(namespace).delete();
+    client.apps().statefulSets().inNamespace(namespace).delete();
+    client.pods().inNamespace(namespace).withField("spec.nodeName", "").delete();
   }
 }
