@@ -17,16 +17,6 @@
       <artifactId>workflows</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.temporal</groupId>
-      <artifactId>temporal-testing</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.tasuki</groupId>
-      <artifactId>starter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>dev.tasuki</groupId>
       <artifactId>testing</artifactId>
       <scope>test</scope>

@@ -10,12 +10,17 @@
   </parent>
 
   <artifactId>simulator</artifactId>
-  <description>Plays random runbooks, faults and commands on the real engine (docs/develop/simulator.md); never shipped.</description>
+  <description>Plays random runbooks, faults and commands on the real engine (docs/develop/simulator.md), and compares "tasuki test" with Temporal; never shipped.</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.tasuki</groupId>
       <artifactId>worker</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>starter</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -31,6 +36,11 @@
     <dependency>
       <groupId>dev.tasuki</groupId>
       <artifactId>testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.temporal</groupId>
+      <artifactId>temporal-testing</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

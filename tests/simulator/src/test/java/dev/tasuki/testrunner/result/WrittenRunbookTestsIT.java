@@ -28,15 +28,15 @@ final class WrittenRunbookTestsIT {
 
   private static final List<Path> FOLDERS =
       List.of(
-          Path.of("src/test/resources/dev/tasuki/testrunner/whole"),
-          Path.of("src/test/resources/dev/tasuki/testrunner/operations"),
-          Path.of("../runbook-defs/src/test/resources/runbooks/six"));
+          Path.of("src/test/resources/runbook-tests/whole"),
+          Path.of("src/test/resources/runbook-tests/operations"),
+          Path.of("../../runbook-defs/src/test/resources/runbooks/six"));
 
   /**
    * Each folder has runbooks and tests that cannot pass, and in {@code expected.txt} what is said
    * of every case. {@code -Dtasuki.write-fixtures=true} writes it anew.
    */
-  private static final Path REFUSED = Path.of("src/test/resources/dev/tasuki/testrunner/refused");
+  private static final Path REFUSED = Path.of("src/test/resources/runbook-tests/refused");
 
   @TestFactory
   Stream<DynamicTest> everyCaseThatCannotPassSaysWhy() throws IOException {
@@ -84,7 +84,7 @@ final class WrittenRunbookTestsIT {
   /** The drafts are what {@code tasuki import} writes, as its own tests show; nobody edits them. */
   @TestFactory
   Stream<DynamicTest> importedDraftsRun(@TempDir Path folder) throws IOException {
-    Path drafts = Path.of("../cli/src/test/resources/import");
+    Path drafts = Path.of("../../cli/src/test/resources/import");
     for (String name : List.of("node", "database", "resize")) {
       Files.writeString(
           folder.resolve(name + ".yaml"),

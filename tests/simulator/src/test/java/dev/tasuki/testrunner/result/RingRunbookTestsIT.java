@@ -27,7 +27,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** A ring of clusters, as the starter makes it, is run by the real workflow with time skipped. */
 final class RingRunbookTestsIT {
-  private static final Path FOLDER = Path.of("src/test/resources/dev/tasuki/testrunner/ring");
+  private static final Path FOLDER = Path.of("src/test/resources/runbook-tests/ring");
   private static final String RUNBOOK = "set-aside";
   private static final RunbookTestText TEXT = new RunbookTestText(Locale.ENGLISH, false);
 
