@@ -56,7 +56,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** AI agents at the MCP server of a real starter. */
-final class AgentIT {
+final class McpServerIT {
   private static final DemoPerson HOLMES = new DemoPerson("api:holmes", "", "token-of-holmes");
   private static final DemoPerson HELPER = new DemoPerson("api:helper", "", "token-of-helper");
   private static final DemoPerson FLOOD = new DemoPerson("api:flood", "", "token-of-flood");
@@ -75,7 +75,7 @@ final class AgentIT {
     sandbox = TestingTasuki.prepare(folder.resolve("box"));
     Files.writeString(
         OwnRunbook.install(CORDON, folder, sandbox).resolve("proposed-cordon.yaml"),
-        ResourceText.of(AgentIT.class, "proposed-cordon.yaml"));
+        ResourceText.of(McpServerIT.class, "proposed-cordon.yaml"));
     sandbox.configure(
         yaml -> yaml.replace("\npolicy:\n", "\npolicy:\n  alert-is-requester: true\n"));
     leaky = new LeakyCluster();
@@ -194,7 +194,7 @@ final class AgentIT {
         UnattendedSandbox.await(
             () -> sandbox.api().get("/api/v1/failures", taro).body(), it -> it.contains(leftOut));
 
-    var _ = UnattendedSandbox.await(AgentIT::slack, it -> it.contains(leftOut));
+    var _ = UnattendedSandbox.await(McpServerIT::slack, it -> it.contains(leftOut));
 
     String fix =
         Json.read(sandbox.api().post(fixes + 0, taro, "{}").body(), FixAnswer.class)
