@@ -95,6 +95,9 @@ public final class TemporalServer {
           "--dynamic-config-value",
           "limit.historyCount.suggestContinueAsNew=" + options.history());
     }
+    // By default, every use of a search attribute reads their list from the database.
+    setting(
+        command, "--dynamic-config-value", "system.forceSearchAttributesCacheRefreshOnRead=false");
     // By default, every commit waits for the disk.
     setting(command, "--sqlite-pragma", "synchronous=normal");
     if (options.uiPort() > 0) {
