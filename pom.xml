@@ -114,7 +114,7 @@
     <tasuki.long-suite>false</tasuki.long-suite>
     <tasuki.browser>false</tasuki.browser>
     <tasuki.pictures>${project.build.directory}/pictures</tasuki.pictures>
-    <!-- Tests start JVMs and servers of their own beside this one, on two cores. Without "nodelay", each answer of a fake server waits 40 ms. Only Linux has huge pages. A young generation of this size halves the time of its collections. The table of symbols would otherwise stay crowded while classes load. Logback would report that tests see the settings of both worker and starter. -->
+    <!-- Tests start JVMs and servers of their own beside this one, on two cores. Without "nodelay", each answer of a fake server waits 40 ms. Only Linux has huge pages. A large young generation is collected less often. The table of symbols would otherwise stay crowded while classes load. Logback would report that tests see the settings of both worker and starter. -->
     <test.jvm>-Dlogback.statusListenerClass=ch.qos.logback.core.status.NopStatusListener -Dsun.net.httpserver.nodelay=true -Djunit.jupiter.extensions.autodetection.enabled=true -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=524288 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m -Xms640m -Xmn320m -Xmx832m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true -Djdk.virtualThreadScheduler.parallelism=256</test.jvm>
   </properties>
 
