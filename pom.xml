@@ -97,7 +97,7 @@
     <archunit.version>1.5.0</archunit.version>
     <!-- The last one on Jackson 2. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
-    <google-java-format.version>1.33.0</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <!-- From 3.6 on, it can share test classes among JVMs that are newer than Maven's own. -->
     <surefire.version>3.6.1</surefire.version>
     <!-- The integration tests of "mvn verify": the shipped runbooks' tests, the replays and the main job. The profile "integration" adds all others. -->
@@ -800,7 +800,7 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
+            <version>3.12.0</version>
             <configuration>
               <java>
                 <includes>

@@ -56,10 +56,8 @@ public final class ApprovedFacts {
 
   private static boolean overridesAct(ActionHandler<?, ?> handler) {
     return Arrays.stream(handler.getClass().getMethods())
-        .anyMatch(
-            method ->
-                method.getName().equals("act")
-                    && method.getDeclaringClass() != PreparingHandler.class);
+        .anyMatch(method ->
+            method.getName().equals("act") && method.getDeclaringClass() != PreparingHandler.class);
   }
 
   /**
@@ -124,9 +122,8 @@ public final class ApprovedFacts {
   public static boolean nameOtherSettings(ActionHandler<?, ?> handler, ActionCall call) {
     return call.approvedFacts()
         .map(facts -> facts.get(DeclaredAction.IMPLEMENTATION))
-        .map(
-            approved ->
-                Splitter.on(SETTINGS).splitToStream(approved.toString()).skip(1).findFirst())
+        .map(approved ->
+            Splitter.on(SETTINGS).splitToStream(approved.toString()).skip(1).findFirst())
         .filter(settings -> !settings.equals(handler.settingsDigest()))
         .isPresent();
   }

@@ -110,11 +110,10 @@ public final class Prepared<O> {
 
   /** The same, of which a preview asks the target whether it would take the change. */
   public Prepared<O> rehearsedBy(Runnable asking) {
-    return lookedAtBy(
-        fidelity -> {
-          asking.run();
-          return looking.apply(fidelity);
-        });
+    return lookedAtBy(fidelity -> {
+      asking.run();
+      return looking.apply(fidelity);
+    });
   }
 
   /** Likewise, where {@code asking} says whether the target could be asked at all. */

@@ -32,29 +32,25 @@ class ApprovedFactsTest {
 
     assertThatCode(() -> ApprovedFacts.check(DrainNode.CONTRACT, DRAIN, call, facts("u", "shop/b")))
         .doesNotThrowAnyException();
-    assertThatThrownBy(
-            () ->
-                ApprovedFacts.check(
-                    DrainNode.CONTRACT, DRAIN, call, facts("u", "shop/b", "shop/c")))
+    assertThatThrownBy(() ->
+            ApprovedFacts.check(DrainNode.CONTRACT, DRAIN, call, facts("u", "shop/b", "shop/c")))
         .hasMessageContaining("lostForGood: new [\"shop/c\"]; was [\"shop/a\",\"shop/b\"]")
         .hasMessageContaining("have it approved again");
   }
 
   @Test
   void everyFactThatDiffersIsNamed() {
-    assertThatThrownBy(
-            () ->
-                ApprovedFacts.check(
-                    DrainNode.CONTRACT, DRAIN, approved(facts("u")), facts("v", "shop/a")))
+    assertThatThrownBy(() ->
+            ApprovedFacts.check(
+                DrainNode.CONTRACT, DRAIN, approved(facts("u")), facts("v", "shop/a")))
         .hasMessageContaining("nodeUid: was \"u\", is \"v\"")
         .hasMessageContaining("lostForGood: new [\"shop/a\"]");
   }
 
   @Test
   void whatNobodyHadToApproveGoesOn() {
-    assertThatCode(
-            () ->
-                ApprovedFacts.check(DrainNode.CONTRACT, DRAIN, Calls.of("node", "n1"), facts("u")))
+    assertThatCode(() ->
+            ApprovedFacts.check(DrainNode.CONTRACT, DRAIN, Calls.of("node", "n1"), facts("u")))
         .doesNotThrowAnyException();
   }
 

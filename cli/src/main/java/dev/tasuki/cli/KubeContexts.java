@@ -62,11 +62,10 @@ public record KubeContexts(List<Path> files, List<KubeContext> all, Optional<Str
     List<Path> files =
         named
             .map(Stream::of)
-            .or(
-                () ->
-                    terminal
-                        .variable("KUBECONFIG")
-                        .map(list -> Stream.of(list.split(File.pathSeparator, -1))))
+            .or(() ->
+                terminal
+                    .variable("KUBECONFIG")
+                    .map(list -> Stream.of(list.split(File.pathSeparator, -1))))
             .orElseGet(() -> Stream.of(home + "/.kube/config"))
             .filter(name -> !name.isEmpty())
             .map(name -> Path.of(name).toAbsolutePath().normalize())

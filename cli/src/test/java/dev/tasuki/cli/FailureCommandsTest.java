@@ -78,15 +78,15 @@ class FailureCommandsTest {
         .startsWith("shop/Deployment/api · prod-a · since ")
         .endsWith(
             """
-          Alerts     ApiDown
-          Finding    It crashes.
-          Basis      It began with the failures.
-          Details    ./tasuki show node-replace:prod-a:7f3ak29q5d
-          Fix        Roll back api
-          Start it   ./tasuki fix 7f3ak29q5d
-          Fix        Restart api
-          Start it   ./tasuki fix 7f3ak29q5d --number 1
-        """);
+              Alerts     ApiDown
+              Finding    It crashes.
+              Basis      It began with the failures.
+              Details    ./tasuki show node-replace:prod-a:7f3ak29q5d
+              Fix        Roll back api
+              Start it   ./tasuki fix 7f3ak29q5d
+              Fix        Restart api
+              Start it   ./tasuki fix 7f3ak29q5d --number 1
+            """);
   }
 
   @Test

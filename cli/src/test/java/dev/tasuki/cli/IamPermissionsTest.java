@@ -118,14 +118,13 @@ class IamPermissionsTest {
       for (JsonNode action : statement.path("Action")) {
         statement
             .path("Resource")
-            .forEach(
-                arn ->
-                    lines.add(
-                        String.join(
-                            " ",
-                            statement.path("Effect").asText(),
-                            action.asText(),
-                            arn.asText() + statement.path("Condition"))));
+            .forEach(arn ->
+                lines.add(
+                    String.join(
+                        " ",
+                        statement.path("Effect").asText(),
+                        action.asText(),
+                        arn.asText() + statement.path("Condition"))));
       }
     }
     return lines;

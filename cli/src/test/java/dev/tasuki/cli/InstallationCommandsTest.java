@@ -44,11 +44,10 @@ final class InstallationCommandsTest {
     Matcher token = TOKEN.matcher(run.out);
     assertThat(token.find()).isTrue();
     assertThat(taken(run.out, "people").people().members().get("aiko"))
-        .satisfies(
-            aiko ->
-                assertThat(aiko.tokens())
-                    .containsExactly(
-                        new Token(Json.digestOfText(token.group()), LocalDate.of(2027, 3, 31))));
+        .satisfies(aiko ->
+            assertThat(aiko.tokens())
+                .containsExactly(
+                    new Token(Json.digestOfText(token.group()), LocalDate.of(2027, 3, 31))));
     assertThat(run.out).contains("~/.config/tasuki/credentials", "has no user \"aiko\" yet");
   }
 

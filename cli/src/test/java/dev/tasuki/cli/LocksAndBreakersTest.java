@@ -47,13 +47,12 @@ class LocksAndBreakersTest {
     assertThat(run.code).isZero();
     assertThat(run.out.lines().toList())
         .hasSize(4)
-        .satisfies(
-            lines -> {
-              assertThat(lines.get(1))
-                  .contains("prod-a/nodes", "holder", ShownRun.ID, "runs: Drain n1");
-              assertThat(lines.get(2)).contains("waiting, 1", "x:prod-a:1");
-              assertThat(lines.get(3)).contains("waiting, 2", "x:prod-a:2");
-            });
+        .satisfies(lines -> {
+          assertThat(lines.get(1))
+              .contains("prod-a/nodes", "holder", ShownRun.ID, "runs: Drain n1");
+          assertThat(lines.get(2)).contains("waiting, 1", "x:prod-a:1");
+          assertThat(lines.get(3)).contains("waiting, 2", "x:prod-a:2");
+        });
   }
 
   @Test
@@ -96,13 +95,12 @@ class LocksAndBreakersTest {
     assertThat(run.code).isZero();
     assertThat(run.out.lines().toList())
         .hasSize(3)
-        .satisfies(
-            lines -> {
-              assertThat(lines.get(1))
-                  .contains("node-replace", "prod-a", "started 3 times within an hour", "197")
-                  .contains("./tasuki breakers close node-replace --target prod-a --reason TEXT");
-              assertThat(lines.get(2)).contains("triggers itself, 3 times", "closed manually");
-            });
+        .satisfies(lines -> {
+          assertThat(lines.get(1))
+              .contains("node-replace", "prod-a", "started 3 times within an hour", "197")
+              .contains("./tasuki breakers close node-replace --target prod-a --reason TEXT");
+          assertThat(lines.get(2)).contains("triggers itself, 3 times", "closed manually");
+        });
   }
 
   private static Breaker breaker(Breaker.Kind kind, Optional<Instant> until) {

@@ -62,12 +62,11 @@ class StartupClassesTest {
     List<String> loaded = output.lines().filter(line -> line.contains("source:")).toList();
     assertThat(loaded).anyMatch(line -> line.contains("dev.tasuki.cli.author.RunbooksCommand"));
     assertThat(loaded)
-        .noneMatch(
-            line ->
-                line.contains("dev.tasuki.sandbox")
-                    || line.contains("dev.tasuki.worker")
-                    || line.contains("io.temporal")
-                    || line.contains("io.fabric8")
-                    || line.contains("io.netty"));
+        .noneMatch(line ->
+            line.contains("dev.tasuki.sandbox")
+                || line.contains("dev.tasuki.worker")
+                || line.contains("io.temporal")
+                || line.contains("io.fabric8")
+                || line.contains("io.netty"));
   }
 }

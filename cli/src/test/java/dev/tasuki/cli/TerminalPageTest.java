@@ -123,10 +123,8 @@ final class TerminalPageTest {
     page.table(
         page.either("command|what it does", "コマンド|説明"),
         commands.stream()
-            .map(
-                it ->
-                    List.of(
-                        "[`%s`](%s)".formatted(it.spec().name(), it.anchor()), prose(it.summary())))
+            .map(it ->
+                List.of("[`%s`](%s)".formatted(it.spec().name(), it.anchor()), prose(it.summary())))
             .toList());
   }
 

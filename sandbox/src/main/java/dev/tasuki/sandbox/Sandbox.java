@@ -318,9 +318,8 @@ public final class Sandbox implements AutoCloseable {
   public Optional<UserKubectl> kubectl() {
     return kubernetes
         .forPeople(StateFolder.CLUSTER)
-        .map(
-            access ->
-                new UserKubectl(access.kubectl(), folder.kubeconfigForPeople(access.kubeconfig())));
+        .map(access ->
+            new UserKubectl(access.kubectl(), folder.kubeconfigForPeople(access.kubeconfig())));
   }
 
   /** Without a slash at the end. */

@@ -121,8 +121,7 @@ final class SandboxApplications {
   private ChildProcess running(Application application) {
     return supervisor
         .process(application.module())
-        .orElseThrow(
-            () ->
-                new IllegalStateException("the " + application.module() + " has not been started"));
+        .orElseThrow(() ->
+            new IllegalStateException("the " + application.module() + " has not been started"));
   }
 }

@@ -38,10 +38,10 @@ public final class SandboxContacts {
 
   static String probes(SandboxPorts ports) {
     return """
-        probes:
-          allow:
-            - { hosts: [127.0.0.1], ports: [%d, %d, %d] }
-        """
+    probes:
+      allow:
+        - { hosts: [127.0.0.1], ports: [%d, %d, %d] }
+    """
         .formatted(ports.starter(), ports.starterManagement(), ports.workerManagement());
   }
 }

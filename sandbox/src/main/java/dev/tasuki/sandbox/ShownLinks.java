@@ -23,9 +23,8 @@ public record ShownLinks(Sandbox sandbox) {
   public String of(RunView run) {
     return configuration()
         .map(RunPageLinks::of)
-        .map(
-            links ->
-                links.console().run(run.id()).map(this::signingIn).orElseGet(() -> links.page(run)))
+        .map(links ->
+            links.console().run(run.id()).map(this::signingIn).orElseGet(() -> links.page(run)))
         .orElseGet(() -> sandbox.temporalPage(run.id()));
   }
 

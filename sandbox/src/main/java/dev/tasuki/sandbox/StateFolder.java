@@ -277,14 +277,13 @@ final class StateFolder implements AutoCloseable {
     return String.join(
         "\n",
         people.stream()
-            .map(
-                person ->
-                    "    %s: { slack-user: %s, tokens: [{ hash: \"%s\", expires: %s }], mail: %1$s@example.com, phone: \"+12025550199\" }"
-                        .formatted(
-                            person.name(),
-                            person.slackUser(),
-                            Json.digestOfText(person.token()),
-                            expires))
+            .map(person ->
+                "    %s: { slack-user: %s, tokens: [{ hash: \"%s\", expires: %s }], mail: %1$s@example.com, phone: \"+12025550199\" }"
+                    .formatted(
+                        person.name(),
+                        person.slackUser(),
+                        Json.digestOfText(person.token()),
+                        expires))
             .toList());
   }
 }

@@ -88,11 +88,10 @@ class SandboxIT {
       Groups.terminate(sandbox.aws().url(), instance);
       assertThat(sandbox.aws().effects().effects())
           .singleElement()
-          .satisfies(
-              effect -> {
-                assertThat(effect.verb()).isEqualTo("TerminateInstanceInAutoScalingGroup");
-                assertThat(effect.name()).isEqualTo(instance);
-              });
+          .satisfies(effect -> {
+            assertThat(effect.verb()).isEqualTo("TerminateInstanceInAutoScalingGroup");
+            assertThat(effect.name()).isEqualTo(instance);
+          });
       assertThat(
               Await.until(
                   Duration.ofSeconds(20),
@@ -100,11 +99,10 @@ class SandboxIT {
                       sandbox.kubernetes().node(ill).isEmpty()
                           && sandbox.kubernetes().nodes().size() == 6
                           && sandbox.kubernetes().nodes().stream()
-                              .allMatch(
-                                  node ->
-                                      node.at("/status/conditions")
-                                          .findValuesAsText("reason")
-                                          .contains("KubeletReady"))))
+                              .allMatch(node ->
+                                  node.at("/status/conditions")
+                                      .findValuesAsText("reason")
+                                      .contains("KubeletReady"))))
           .isTrue();
     }
   }

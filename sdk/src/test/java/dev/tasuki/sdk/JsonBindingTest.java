@@ -37,17 +37,17 @@ final class JsonBindingTest {
     Order order =
         Json.parse(
                 """
-        {"items": {"a": [{"count": 2.0, "note": null, "unknown": 1}]}, "risk": "DANGEROUS",
-         "within": "1m30s", "at": "2026-01-31T18:00:00+09:00", "rate": 1, "extra": [true]}
-        """)
+                {"items": {"a": [{"count": 2.0, "note": null, "unknown": 1}]}, "risk": "DANGEROUS",
+                 "within": "1m30s", "at": "2026-01-31T18:00:00+09:00", "rate": 1, "extra": [true]}
+                """)
             .as(Order.class);
 
     assertThat(Json.of(order))
         .hasToString(
             """
-        {"items":{"a":[{"count":2}]},"risk":"DANGEROUS",\
-        "within":"PT1M30S","at":"2026-01-31T09:00:00Z","rate":1.0,"extra":[true]}\
-        """);
+            {"items":{"a":[{"count":2}]},"risk":"DANGEROUS",\
+            "within":"PT1M30S","at":"2026-01-31T09:00:00Z","rate":1.0,"extra":[true]}\
+            """);
     assertThat(Json.of(order).as(Order.class)).isEqualTo(order);
   }
 

@@ -305,13 +305,11 @@ final class ApiTest {
     List<String> described = new ArrayList<>();
     paths
         .properties()
-        .forEach(
-            path ->
-                path.getValue()
-                    .fieldNames()
-                    .forEachRemaining(
-                        method ->
-                            described.add(method.toUpperCase(Locale.ROOT) + " " + path.getKey())));
+        .forEach(path ->
+            path.getValue()
+                .fieldNames()
+                .forEachRemaining(method ->
+                    described.add(method.toUpperCase(Locale.ROOT) + " " + path.getKey())));
     described.removeIf(route -> route.startsWith("PARAMETERS"));
     assertThat(described).containsExactlyInAnyOrderElementsOf(starter.routes());
   }

@@ -59,13 +59,11 @@ class SlackRoutesTest {
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + at.starter().port() + path))
             .header("Content-Type", "application/x-www-form-urlencoded")
             .POST(HttpRequest.BodyPublishers.ofString(body));
-    signature.ifPresent(
-        text ->
-            request
-                .header("X-Slack-Signature", text)
-                .header(
-                    "X-Slack-Request-Timestamp",
-                    Long.toString(StarterFixture.NOW.getEpochSecond())));
+    signature.ifPresent(text ->
+        request
+            .header("X-Slack-Signature", text)
+            .header(
+                "X-Slack-Request-Timestamp", Long.toString(StarterFixture.NOW.getEpochSecond())));
     try (HttpClient http = HttpClient.newHttpClient()) {
       return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
     }

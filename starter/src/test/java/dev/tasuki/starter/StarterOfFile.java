@@ -33,12 +33,11 @@ final class StarterOfFile implements AutoCloseable {
     String members =
         MEMBER
             .matcher(text)
-            .replaceAll(
-                member ->
-                    "$1: { tokens: [{ hash: \"%s\", expires: %s }] }"
-                        .formatted(
-                            Json.digestOfText(member.group(1)),
-                            LocalDate.now(ZoneOffset.UTC).plusDays(2)));
+            .replaceAll(member ->
+                "$1: { tokens: [{ hash: \"%s\", expires: %s }] }"
+                    .formatted(
+                        Json.digestOfText(member.group(1)),
+                        LocalDate.now(ZoneOffset.UTC).plusDays(2)));
     String rest =
         """
         temporal: { address: "%s" }

@@ -95,16 +95,15 @@ final class StormsTest {
       assertThat(second.port()).isPositive();
       answers =
           IntStream.range(0, 40)
-              .mapToObj(
-                  i ->
-                      CompletableFuture.supplyAsync(
-                          () ->
-                              StarterFixture.json(
-                                  starter.alert(
-                                      i % 2 == 0 ? starter.configuration() : starter.beside(),
-                                      "am",
-                                      alert("n" + i))),
-                          senders))
+              .mapToObj(i ->
+                  CompletableFuture.supplyAsync(
+                      () ->
+                          StarterFixture.json(
+                              starter.alert(
+                                  i % 2 == 0 ? starter.configuration() : starter.beside(),
+                                  "am",
+                                  alert("n" + i))),
+                      senders))
               .toList()
               .stream()
               .map(CompletableFuture::join)

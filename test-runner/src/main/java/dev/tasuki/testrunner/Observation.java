@@ -37,9 +37,8 @@ final class Observation {
         paths(done, StepPath.Role.BODY, false).stream().distinct().toList(),
         view.map(seen -> changes(seen, UndoState.DEBT)).orElse(List.of()),
         view.map(it -> it.results().outputs()).orElseGet(TreeMap::new),
-        view.flatMap(
-                seen ->
-                    seen.progress().ended().map(end -> Duration.between(seen.start().at(), end)))
+        view.flatMap(seen ->
+                seen.progress().ended().map(end -> Duration.between(seen.start().at(), end)))
             // Each call and message takes a millisecond.
             .map(took -> took.truncatedTo(ChronoUnit.SECONDS))
             .orElse(Duration.ZERO),

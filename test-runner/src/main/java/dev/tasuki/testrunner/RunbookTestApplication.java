@@ -133,11 +133,10 @@ public final class RunbookTestApplication {
     checkNames(files);
     List<RunbookTestFile> wanted =
         files.stream()
-            .filter(
-                file ->
-                    options.cases().isEmpty()
-                        || file.test().isEmpty()
-                        || !file.cases(options.cases()).isEmpty())
+            .filter(file ->
+                options.cases().isEmpty()
+                    || file.test().isEmpty()
+                    || !file.cases(options.cases()).isEmpty())
             .toList();
     List<FileResult> results = new ArrayList<>();
     List<List<CompletableFuture<CaseResult>>> playing = new ArrayList<>();
@@ -175,15 +174,12 @@ public final class RunbookTestApplication {
     return options
         .settings()
         .map(file -> ConfigurationReader.read(file, new TreeMap<>(environment)))
-        .map(
-            loaded ->
-                loaded
-                    .configuration()
-                    .orElseThrow(
-                        () ->
-                            new RunbookException(
-                                RunbookError.CONFIGURATION_INVALID,
-                                Text.literal(loaded.text().strip()))));
+        .map(loaded ->
+            loaded
+                .configuration()
+                .orElseThrow(() ->
+                    new RunbookException(
+                        RunbookError.CONFIGURATION_INVALID, Text.literal(loaded.text().strip()))));
   }
 
   private void checkNames(List<RunbookTestFile> files) {
@@ -200,12 +196,11 @@ public final class RunbookTestApplication {
   private List<CompletableFuture<CaseResult>> begin(
       RunbookTestFile file, Catalogue catalogue, Executor runners) {
     return file.cases(options.cases()).stream()
-        .map(
-            test -> {
-              PinnedRunbook runbook = file.runbookOf(test);
-              return CompletableFuture.supplyAsync(
-                  () -> RunbookTestRunner.play(runbook, test, catalogue), runners);
-            })
+        .map(test -> {
+          PinnedRunbook runbook = file.runbookOf(test);
+          return CompletableFuture.supplyAsync(
+              () -> RunbookTestRunner.play(runbook, test, catalogue), runners);
+        })
         .toList();
   }
 

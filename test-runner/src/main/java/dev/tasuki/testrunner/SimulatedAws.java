@@ -79,14 +79,13 @@ record SimulatedAws(Script script, String step, Instant now) implements AwsReads
     Reply reply =
         script
             .next(paths, facts.action())
-            .orElseThrow(
-                () ->
-                    new Unanswered(
-                        Text.of(
-                            "test.answer-missing",
-                            paths.getFirst(),
-                            facts.action(),
-                            Json.write(input))));
+            .orElseThrow(() ->
+                new Unanswered(
+                    Text.of(
+                        "test.answer-missing",
+                        paths.getFirst(),
+                        facts.action(),
+                        Json.write(input))));
     return switch (reply) {
       case Reply.Says says -> asOfAWorker(paths.getFirst(), facts, input, says);
       case Reply.Fails fails -> throw new RunbookException(fails.code(), fails.message());

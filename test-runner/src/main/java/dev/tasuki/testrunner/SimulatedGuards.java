@@ -43,13 +43,12 @@ final class SimulatedGuards {
     answered.forEach(id -> actions.put(id, facts(id)));
     List<ChildVariant> variants =
         runbook.variants().stream()
-            .map(
-                child ->
-                    new ChildVariant(
-                        child.scope(),
-                        child.definition(),
-                        asked(child.guards(), answered),
-                        child.settings()))
+            .map(child ->
+                new ChildVariant(
+                    child.scope(),
+                    child.definition(),
+                    asked(child.guards(), answered),
+                    child.settings()))
             .toList();
     return new PinnedRunbook(
         runbook.definition(),

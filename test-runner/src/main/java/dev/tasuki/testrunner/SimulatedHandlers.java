@@ -242,15 +242,14 @@ final class SimulatedHandlers {
     }
     answer
         .failure()
-        .ifPresent(
-            why -> {
-              throw failure(
-                  facts,
-                  ScriptRules.applyTo(facts.name())
-                      ? RunbookError.SCRIPT_FAILED
-                      : RunbookError.TARGET_INVALID,
-                  why);
-            });
+        .ifPresent(why -> {
+          throw failure(
+              facts,
+              ScriptRules.applyTo(facts.name())
+                  ? RunbookError.SCRIPT_FAILED
+                  : RunbookError.TARGET_INVALID,
+              why);
+        });
     return answer.output();
   }
 

@@ -121,12 +121,11 @@ final class SimulatedResponders {
     // Approvers who come at the same time answer in the order of the file.
     acts.stream()
         .collect(Collectors.groupingBy(PersonAct::after, TreeMap::new, Collectors.toList()))
-        .forEach(
-            (delay, together) ->
-                engine.after(
-                    delay,
-                    () -> together.forEach(one -> speak(one, what, doing)),
-                    () -> tooLate(together.getFirst())));
+        .forEach((delay, together) ->
+            engine.after(
+                delay,
+                () -> together.forEach(one -> speak(one, what, doing)),
+                () -> tooLate(together.getFirst())));
   }
 
   /** Stops the whole run for a while; what it asked is still asked then. */

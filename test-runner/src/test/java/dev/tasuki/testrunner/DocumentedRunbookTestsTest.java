@@ -180,10 +180,9 @@ final class DocumentedRunbookTestsTest {
     RunbookTestText text = new RunbookTestText(Locale.ENGLISH, false);
     assertThat(file.cases(List.of()))
         .isNotEmpty()
-        .allSatisfy(
-            one -> {
-              CaseResult result = RunbookTestRunner.play(file.runbook().orElseThrow(), one);
-              assertThat(result.passed()).as(text.result(result)).isTrue();
-            });
+        .allSatisfy(one -> {
+          CaseResult result = RunbookTestRunner.play(file.runbook().orElseThrow(), one);
+          assertThat(result.passed()).as(text.result(result)).isTrue();
+        });
   }
 }

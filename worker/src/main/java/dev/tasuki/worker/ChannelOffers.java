@@ -38,16 +38,12 @@ record ChannelOffers(TasukiConfiguration configuration) {
             FixOffer.of(view).stream()
                 .map(FixOffer::runbook)
                 .distinct()
-                .flatMap(
-                    id ->
-                        view
-                            .results()
-                            .whyUnavailable(id)
-                            .or(
-                                () ->
-                                    refusal(id, view.target())
-                                        .map(why -> UnavailableFix.of(id, why)))
-                            .stream())
+                .flatMap(id ->
+                    view
+                        .results()
+                        .whyUnavailable(id)
+                        .or(() -> refusal(id, view.target()).map(why -> UnavailableFix.of(id, why)))
+                        .stream())
                 .toList()));
   }
 

@@ -53,10 +53,9 @@ record LackingRights(
         request.runbook().actions().values().stream()
             .map(ActionFacts::name)
             .filter(action -> catalogue.find(action).isEmpty())
-            .map(
-                action ->
-                    "worker: "
-                        + UnknownActions.explained(action, catalogue).in(configuration.language()))
+            .map(action ->
+                "worker: "
+                    + UnknownActions.explained(action, catalogue).in(configuration.language()))
             .toList();
     if (!unknown.isEmpty()) {
       return new RightsRequest.Lacking(unknown);
@@ -68,11 +67,10 @@ record LackingRights(
                 inManagement(target, request.roles().ofManagement()),
                 Stream.ofNullable(configuration.clusters().get(target.name()))
                     .filter(_ -> target.kind().equals("cluster"))
-                    .flatMap(
-                        cluster ->
-                            ClusterCheckup.brief(cluster, clusters, configuration.language())
-                                .lacking(request.roles(), RunnerRoles.of(runners, cluster.name()))
-                                .stream()),
+                    .flatMap(cluster ->
+                        ClusterCheckup.brief(cluster, clusters, configuration.language())
+                            .lacking(request.roles(), RunnerRoles.of(runners, cluster.name()))
+                            .stream()),
                 Stream.ofNullable(configuration.accounts().get(target.account()))
                     .flatMap(account -> inAccount(account, request.runbook())))
             .flatMap(lines -> lines)
@@ -86,12 +84,11 @@ record LackingRights(
         .filter(_ -> !roles.read().isEmpty())
         .map(management -> configuration.clusters().get(management))
         .stream()
-        .flatMap(
-            management ->
-                ClusterCheckup.brief(management, clusters, configuration.language())
-                    .lacking(roles, List.of())
-                    .stream()
-                    .map(line -> "clusters." + management.name() + ": " + line));
+        .flatMap(management ->
+            ClusterCheckup.brief(management, clusters, configuration.language())
+                .lacking(roles, List.of())
+                .stream()
+                .map(line -> "clusters." + management.name() + ": " + line));
   }
 
   private Stream<String> inAccount(Account account, PinnedRunbook runbook) {
@@ -108,11 +105,10 @@ record LackingRights(
       }
     }
     return checked.stream()
-        .filter(
-            found ->
-                found.wrong()
-                    || (found.condition() == Diagnosis.Condition.LEFT_OUT
-                        && found.part().endsWith(".read")))
+        .filter(found ->
+            found.wrong()
+                || (found.condition() == Diagnosis.Condition.LEFT_OUT
+                    && found.part().endsWith(".read")))
         .map(found -> found.part() + ": " + found.text());
   }
 }

@@ -40,15 +40,14 @@ public final class StepTargets implements EngineActivity<TargetRequest, Target> 
   @Override
   public Target run(TargetRequest request) {
     return find(request.name())
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.TARGET_UNCONFIGURED,
-                    Text.of(
-                        "target.unknown",
-                        request.name(),
-                        listed(configuration.clusters().keySet()),
-                        listed(configuration.accounts().keySet()))));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.TARGET_UNCONFIGURED,
+                Text.of(
+                    "target.unknown",
+                    request.name(),
+                    listed(configuration.clusters().keySet()),
+                    listed(configuration.accounts().keySet()))));
   }
 
   /** The place of a name; empty where none is configured. */

@@ -149,12 +149,11 @@ public final class TemporalHistories implements RunHistories {
   private static String digest(Payloads payloads) {
     return Json.digest(
         payloads.getPayloadsList().stream()
-            .map(
-                payload -> {
-                  SortedMap<String, String> parts = new TreeMap<>();
-                  payload.getMetadataMap().forEach((key, value) -> parts.put(key, hex(value)));
-                  return List.of(parts, hex(payload.getData()));
-                })
+            .map(payload -> {
+              SortedMap<String, String> parts = new TreeMap<>();
+              payload.getMetadataMap().forEach((key, value) -> parts.put(key, hex(value)));
+              return List.of(parts, hex(payload.getData()));
+            })
             .toList());
   }
 

@@ -104,18 +104,16 @@ final class WorkerCheckups {
         new AttributesCheckup(new Namespace(temporal, configuration.temporal()), Locale.ENGLISH));
     configuration.clusters().values().stream()
         .filter(cluster -> served(configuration.worker(), cluster))
-        .forEach(
-            cluster ->
-                others.add(
-                    ways.shown(
-                        ClusterCheckup.brief(cluster, clusters, Locale.ENGLISH),
-                        () -> clusters.way(cluster.name()))));
+        .forEach(cluster ->
+            others.add(
+                ways.shown(
+                    ClusterCheckup.brief(cluster, clusters, Locale.ENGLISH),
+                    () -> clusters.way(cluster.name()))));
     configuration.clusters().values().stream()
         .filter(cluster -> served(configuration.worker(), cluster))
-        .forEach(
-            cluster ->
-                expiries.add(
-                    ClusterCredentials.checkup(cluster, InstantSource.system(), Locale.ENGLISH)));
+        .forEach(cluster ->
+            expiries.add(
+                ClusterCredentials.checkup(cluster, InstantSource.system(), Locale.ENGLISH)));
     others.addAll(expiries);
     expiries.add(ofTemporal);
     this.outbound = new CheckupRounds(checkups, ways.settings(), WorkerCheckups::warn);

@@ -177,11 +177,9 @@ final class PluginRun implements AutoCloseable {
     }
     List<SourceText> files = new ArrayList<>(List.of(source("flip", steps)));
     children.forEach((name, theirs) -> files.add(source(name, theirs)));
-    blocks.forEach(
-        (name, theirs) ->
-            files.add(
-                new SourceText(
-                    name + ".yaml", "block: " + name + "\ntitle: Flip\nsteps:\n" + theirs)));
+    blocks.forEach((name, theirs) ->
+        files.add(
+            new SourceText(name + ".yaml", "block: " + name + "\ntitle: Flip\nsteps:\n" + theirs)));
     FilesChecker.Checked checked = FilesChecker.check(List.of(files), catalogue);
     PinnedRunbook runbook =
         Optional.ofNullable(checked.runbooks().get("flip"))

@@ -30,21 +30,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PluginVersionsTest {
   private static final String SET =
       """
-    - id: flip
-      action: flags.set
-      with: { flag: a, value: new }
-      gate: Flip it?
-    """;
+      - id: flip
+        action: flags.set
+        with: { flag: a, value: new }
+        gate: Flip it?
+      """;
   private static final String FAIL =
       "- { assert: 'run.drill', message: It did not help., on-failure: undo }\n";
   private static final String CHAINED =
       """
-    - id: both
-      gate: Flip them?
-      steps:
-        - { id: first, action: flags.set, with: { flag: a, value: new } }
-        - { id: second, action: flags.set, with: { flag: b, value: "${steps.first.previous}" } }
-    """;
+      - id: both
+        gate: Flip them?
+        steps:
+          - { id: first, action: flags.set, with: { flag: a, value: new } }
+          - { id: second, action: flags.set, with: { flag: b, value: "${steps.first.previous}" } }
+      """;
 
   private final PluginRun run = new PluginRun();
   private final FlagPlugin plugin = run.plugin;
@@ -173,12 +173,12 @@ class PluginVersionsTest {
       strings = {
         CHAINED,
         """
-    - id: all
-      gate: Flip them?
-      foreach: { in: '[["a", "new"], ["b", "old-a"]]', as: pair }
-      steps:
-        - { id: flip, action: flags.set, with: { flag: "${pair[0]}", value: "${pair[1]}" } }
-    """
+        - id: all
+          gate: Flip them?
+          foreach: { in: '[["a", "new"], ["b", "old-a"]]', as: pair }
+          steps:
+            - { id: flip, action: flags.set, with: { flag: "${pair[0]}", value: "${pair[1]}" } }
+        """
       })
   void aJarThatIsReplacedBetweenTwoStepsOfAGateAsksAgain(String steps) {
     plugin.afterWrite.add(() -> run.install(jar("v2", Repeat.ASK)));
@@ -353,16 +353,15 @@ class PluginVersionsTest {
   void anAbortInterruptsAWaitingPluginAndProbesBeforeTheUndo() throws InterruptedException {
     CountDownLatch waiting = new CountDownLatch(1);
     CountDownLatch interrupted = new CountDownLatch(1);
-    plugin.afterWrite.add(
-        () -> {
-          waiting.countDown();
-          try {
-            new CountDownLatch(1).await();
-          } catch (InterruptedException e) {
-            interrupted.countDown();
-            throw new RunbookException(RunbookError.CANCELLED, "interrupted");
-          }
-        });
+    plugin.afterWrite.add(() -> {
+      waiting.countDown();
+      try {
+        new CountDownLatch(1).await();
+      } catch (InterruptedException e) {
+        interrupted.countDown();
+        throw new RunbookException(RunbookError.CANCELLED, "interrupted");
+      }
+    });
     run.start(jar("v1", Repeat.PROBE), SET);
     run.approve();
     waiting.await();

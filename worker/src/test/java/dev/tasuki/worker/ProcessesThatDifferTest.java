@@ -152,11 +152,8 @@ final class ProcessesThatDifferTest {
     List<List<Diagnosis>> said = settle(starter, worker);
     assertThat(said.getFirst())
         .isNotEmpty()
-        .allSatisfy(
-            one ->
-                assertThat(one.line())
-                    .startsWith(setting + ": ")
-                    .contains("worker@", "-host:9090"));
+        .allSatisfy(one ->
+            assertThat(one.line()).startsWith(setting + ": ").contains("worker@", "-host:9090"));
     assertThat(said.getLast())
         .isNotEmpty()
         .allSatisfy(one -> assertThat(one.line()).startsWith(setting + ": ").contains("starter@"));

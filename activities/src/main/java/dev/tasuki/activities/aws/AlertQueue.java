@@ -35,10 +35,8 @@ public record AlertQueue(ConfiguredAccounts accounts, SdkCalls calls, SqsQueue q
             Map.of("maxNumberOfMessages", 10, "waitTimeSeconds", 20, "visibilityTimeout", 60))
         .items("messages")
         .stream()
-        .map(
-            one ->
-                new QueuedMessage(
-                    one.text("messageId"), one.text("receiptHandle"), one.text("body")))
+        .map(one ->
+            new QueuedMessage(one.text("messageId"), one.text("receiptHandle"), one.text("body")))
         .toList();
   }
 
@@ -51,13 +49,9 @@ public record AlertQueue(ConfiguredAccounts accounts, SdkCalls calls, SqsQueue q
                 Map.of(
                     "entries",
                     IntStream.range(0, messages.size())
-                        .mapToObj(
-                            index ->
-                                Map.of(
-                                    "id",
-                                    "m" + index,
-                                    "receiptHandle",
-                                    messages.get(index).receipt()))
+                        .mapToObj(index ->
+                            Map.of(
+                                "id", "m" + index, "receiptHandle", messages.get(index).receipt()))
                         .toList()))
             .items("failed")
             .size();

@@ -41,10 +41,9 @@ public final class AwsFailures implements FailureReader {
   public static boolean isTimeout(Throwable thrown) {
     return CauseText.isTimeout(thrown)
         || Throwables.getCausalChain(thrown).stream()
-            .anyMatch(
-                cause ->
-                    cause instanceof ApiCallTimeoutException
-                        || cause instanceof ApiCallAttemptTimeoutException);
+            .anyMatch(cause ->
+                cause instanceof ApiCallTimeoutException
+                    || cause instanceof ApiCallAttemptTimeoutException);
   }
 
   /** Failures of the SDK itself, before anything is sent. */

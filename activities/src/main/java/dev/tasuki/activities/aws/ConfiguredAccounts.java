@@ -87,13 +87,12 @@ public final class ConfiguredAccounts implements AutoCloseable {
       InstantSource clock) {
     this.outbound = outbound;
     this.http =
-        Suppliers.memoize(
-            () ->
-                open(
-                    AwsHttp.builder(outbound)
-                        .connectionTimeout(CONNECT)
-                        .socketTimeout(REQUEST)
-                        .build()));
+        Suppliers.memoize(() ->
+            open(
+                AwsHttp.builder(outbound)
+                    .connectionTimeout(CONNECT)
+                    .socketTimeout(REQUEST)
+                    .build()));
     this.worker = Suppliers.memoize(() -> open(AwsHttp.defaultCredentials(outbound)));
     this.accounts = Collections.unmodifiableSortedMap(new TreeMap<>(accounts));
     this.secrets = secrets;
@@ -123,10 +122,9 @@ public final class ConfiguredAccounts implements AutoCloseable {
   /** Throws {@code TARGET_UNCONFIGURED}. */
   Account named(String name) {
     return find(name)
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.TARGET_UNCONFIGURED, Text.of("account.unknown", name)));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.TARGET_UNCONFIGURED, Text.of("account.unknown", name)));
   }
 
   /** The account that a target stands in; throws likewise. */
@@ -153,11 +151,8 @@ public final class ConfiguredAccounts implements AutoCloseable {
                   .region(Region.of(region))
                   .credentialsProvider(identity(account))
                   .httpClient(http.get())
-                  .overrideConfiguration(
-                      client ->
-                          client
-                              .apiCallTimeout(REQUEST)
-                              .retryStrategy(AwsRetryStrategy.doNotRetry()));
+                  .overrideConfiguration(client ->
+                      client.apiCallTimeout(REQUEST).retryStrategy(AwsRetryStrategy.doNotRetry()));
           account.flatMap(Account::endpoint).map(URI::create).ifPresent(builder::endpointOverride);
           return open(builder.build());
         });
@@ -182,11 +177,10 @@ public final class ConfiguredAccounts implements AutoCloseable {
       String region,
       SessionNames names,
       Function<AccountRole.Narrowing, List<String>> policies) {
-    return role.map(
-            one ->
-                sessions.of(
-                    new RoleSessions.Wanted(
-                        account, region, one, names, policies.apply(one.sessionPolicy()))))
+    return role.map(one ->
+            sessions.of(
+                new RoleSessions.Wanted(
+                    account, region, one, names, policies.apply(one.sessionPolicy()))))
         .orElseGet(() -> identity(Optional.of(account)).resolveCredentials());
   }
 
@@ -207,12 +201,9 @@ public final class ConfiguredAccounts implements AutoCloseable {
     if (caller == null) {
       caller =
           sts(Optional.of(account), region)
-              .getCallerIdentity(
-                  request ->
-                      request.overrideConfiguration(
-                          as ->
-                              as.credentialsProvider(
-                                  StaticCredentialsProvider.create(credentials))));
+              .getCallerIdentity(request ->
+                  request.overrideConfiguration(
+                      as -> as.credentialsProvider(StaticCredentialsProvider.create(credentials))));
       if (caller.account() == null || caller.arn() == null) {
         throw SdkClientException.create(Text.of("sts.empty").english());
       }

@@ -40,12 +40,9 @@ final class GroupMembers {
         .items("autoScalingInstances")
         .stream()
         .filter(details -> instanceId.equals(details.text("instanceId")))
-        .map(
-            details ->
-                new Member(
-                    instanceId,
-                    details.text("autoScalingGroupName"),
-                    details.text("lifecycleState")))
+        .map(details ->
+            new Member(
+                instanceId, details.text("autoScalingGroupName"), details.text("lifecycleState")))
         .findFirst();
   }
 

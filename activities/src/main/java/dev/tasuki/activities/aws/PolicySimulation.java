@@ -87,15 +87,14 @@ final class PolicySimulation implements AutoCloseable {
     Map<String, String> keys = new TreeMap<>(statement.context());
     keys.put("aws:RequestedRegion", account.regions().getFirst());
     return keys.entrySet().stream()
-        .map(
-            key ->
-                Map.<String, Object>of(
-                    "contextKeyName",
-                    key.getKey(),
-                    "contextKeyType",
-                    "string",
-                    "contextKeyValues",
-                    List.of(key.getValue())))
+        .map(key ->
+            Map.<String, Object>of(
+                "contextKeyName",
+                key.getKey(),
+                "contextKeyType",
+                "string",
+                "contextKeyValues",
+                List.of(key.getValue())))
         .toList();
   }
 

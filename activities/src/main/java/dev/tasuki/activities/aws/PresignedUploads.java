@@ -43,28 +43,26 @@ public final class PresignedUploads implements Uploads {
                 account
                     .endpoint()
                     .map(endpoint -> URI.create(endpoint + "/" + bucket + "/" + key))
-                    .orElseGet(
-                        () ->
-                            URI.create(
-                                "https://%s.s3.%s.%s/%s"
-                                    .formatted(bucket, region, suffix(region), key))))
+                    .orElseGet(() ->
+                        URI.create(
+                            "https://%s.s3.%s.%s/%s"
+                                .formatted(bucket, region, suffix(region), key))))
             .build();
     AwsCredentialsIdentity identity = resolved(account, region, bucket);
     return AwsV4HttpSigner.create()
-        .sign(
-            sign ->
-                sign.identity(identity)
-                    .request(request)
-                    .putProperty(AwsV4FamilyHttpSigner.SERVICE_SIGNING_NAME, "s3")
-                    .putProperty(AwsV4HttpSigner.REGION_NAME, region)
-                    .putProperty(AwsV4FamilyHttpSigner.DOUBLE_URL_ENCODE, false)
-                    .putProperty(AwsV4FamilyHttpSigner.NORMALIZE_PATH, false)
-                    .putProperty(AwsV4FamilyHttpSigner.PAYLOAD_SIGNING_ENABLED, false)
-                    .putProperty(
-                        AwsV4FamilyHttpSigner.AUTH_LOCATION,
-                        AwsV4FamilyHttpSigner.AuthLocation.QUERY_STRING)
-                    .putProperty(AwsV4FamilyHttpSigner.EXPIRATION_DURATION, VALID)
-                    .putProperty(HttpSigner.SIGNING_CLOCK, clock))
+        .sign(sign ->
+            sign.identity(identity)
+                .request(request)
+                .putProperty(AwsV4FamilyHttpSigner.SERVICE_SIGNING_NAME, "s3")
+                .putProperty(AwsV4HttpSigner.REGION_NAME, region)
+                .putProperty(AwsV4FamilyHttpSigner.DOUBLE_URL_ENCODE, false)
+                .putProperty(AwsV4FamilyHttpSigner.NORMALIZE_PATH, false)
+                .putProperty(AwsV4FamilyHttpSigner.PAYLOAD_SIGNING_ENABLED, false)
+                .putProperty(
+                    AwsV4FamilyHttpSigner.AUTH_LOCATION,
+                    AwsV4FamilyHttpSigner.AuthLocation.QUERY_STRING)
+                .putProperty(AwsV4FamilyHttpSigner.EXPIRATION_DURATION, VALID)
+                .putProperty(HttpSigner.SIGNING_CLOCK, clock))
         .request()
         .getUri()
         .toString();

@@ -102,12 +102,11 @@ public final class ReplaceInstanceHandler implements PreparingHandler<Input, Out
     ActionCall call = lost.call();
     Optional<String> known =
         remembered(call, ReplaceInstance.INSTANCE_ID)
-            .or(
-                () ->
-                    nodes
-                        .find(call, input.node())
-                        .map(NodeFields::instanceId)
-                        .filter(id -> !id.isEmpty()));
+            .or(() ->
+                nodes
+                    .find(call, input.node())
+                    .map(NodeFields::instanceId)
+                    .filter(id -> !id.isEmpty()));
     if (known.isEmpty()) {
       return new ProbeAnswer.CannotTell(Text.of("instance.node-gone", input.node()));
     }
@@ -156,14 +155,13 @@ public final class ReplaceInstanceHandler implements PreparingHandler<Input, Out
     ActionCall call = attempt.call();
     return members
         .find(attempt, instanceId)
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.TARGET_INVALID,
-                    Text.of(
-                        "instance.no-group",
-                        instanceId,
-                        call.target().account(),
-                        call.target().region())));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.TARGET_INVALID,
+                Text.of(
+                    "instance.no-group",
+                    instanceId,
+                    call.target().account(),
+                    call.target().region())));
   }
 }

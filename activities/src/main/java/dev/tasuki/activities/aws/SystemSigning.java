@@ -38,13 +38,12 @@ public record SystemSigning(ConfiguredAccounts accounts, NamedSystem system) {
         SdkHttpRequest.builder().method(SdkHttpMethod.fromValue(method)).uri(url).build();
     Map<String, String> headers = new TreeMap<>();
     AwsV4HttpSigner.create()
-        .sign(
-            sign ->
-                sign.identity(identity)
-                    .request(request)
-                    .payload(() -> new ByteArrayInputStream(body))
-                    .putProperty(AwsV4FamilyHttpSigner.SERVICE_SIGNING_NAME, scope.service())
-                    .putProperty(AwsV4HttpSigner.REGION_NAME, scope.region()))
+        .sign(sign ->
+            sign.identity(identity)
+                .request(request)
+                .payload(() -> new ByteArrayInputStream(body))
+                .putProperty(AwsV4FamilyHttpSigner.SERVICE_SIGNING_NAME, scope.service())
+                .putProperty(AwsV4HttpSigner.REGION_NAME, scope.region()))
         .request()
         .forEachHeader((name, values) -> headers.put(name, values.getFirst()));
     return headers;

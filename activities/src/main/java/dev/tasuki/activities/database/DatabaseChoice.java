@@ -17,11 +17,10 @@ record DatabaseChoice(Map<String, DeclaredDatabase> databases, Function<String, 
     return databases.values().stream()
         .filter(one -> name.isEmpty() || name.equals(one.name()))
         .filter(one -> namespace.isEmpty() || one.namespaces().contains(namespace))
-        .filter(
-            one ->
-                target.isPlace()
-                    && (target.name().equals(one.cluster())
-                        || target.name().equals(places.apply(one.cluster()).account())))
+        .filter(one ->
+            target.isPlace()
+                && (target.name().equals(one.cluster())
+                    || target.name().equals(places.apply(one.cluster()).account())))
         .toList();
   }
 }

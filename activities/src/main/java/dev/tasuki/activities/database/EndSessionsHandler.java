@@ -36,11 +36,10 @@ public record EndSessionsHandler(
     DeclaredDatabase database =
         Optional.ofNullable(databases.get(input.database()))
             .filter(it -> it.cluster().equals(cluster) && it.changeLogin().isPresent())
-            .orElseThrow(
-                () ->
-                    new RunbookException(
-                        RunbookError.TARGET_UNCONFIGURED,
-                        Text.of("sessions.no-login", input.database(), cluster)));
+            .orElseThrow(() ->
+                new RunbookException(
+                    RunbookError.TARGET_UNCONFIGURED,
+                    Text.of("sessions.no-login", input.database(), cluster)));
     return Prepared.inSteps(
         Map.of(EndSessions.SERVER, database.host() + ":" + database.port()),
         () -> effects(database, input, attempt),
@@ -81,9 +80,8 @@ public record EndSessionsHandler(
                     "sessions.ends-statement", id, clients.nameOf(one), one.statementInShort()));
       }
     }
-    idle.forEach(
-        (client, ids) ->
-            effects.add(Text.of("sessions.ends-idle", client, String.join(", ", ids))));
+    idle.forEach((client, ids) ->
+        effects.add(Text.of("sessions.ends-idle", client, String.join(", ", ids))));
     return effects;
   }
 

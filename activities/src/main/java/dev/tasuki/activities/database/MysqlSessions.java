@@ -107,9 +107,8 @@ record MysqlSessions(Connection connection, Attempt attempt) implements SessionS
       Instant latest = session.since().plusSeconds(1);
       if (sessions(statement.executeQuery(SESSIONS + " and p.id = " + session.id()), Map.of())
           .stream()
-          .noneMatch(
-              now ->
-                  now.own() && now.key().equals(session.key()) && !now.since().isAfter(latest))) {
+          .noneMatch(now ->
+              now.own() && now.key().equals(session.key()) && !now.since().isAfter(latest))) {
         return false;
       }
       statement.execute(kill);

@@ -100,10 +100,10 @@ record PostgresSessions(Connection connection) implements SessionServer {
     try (PreparedStatement end =
         connection.prepareStatement(
             """
-        select pg_terminate_backend(pid) from pg_stat_activity
-        where pid = ? and extract(epoch from backend_start)::text = ? and coalesce(xact_start, state_change, backend_start) = ?
-          and datname = current_database()
-        """)) {
+            select pg_terminate_backend(pid) from pg_stat_activity
+            where pid = ? and extract(epoch from backend_start)::text = ? and coalesce(xact_start, state_change, backend_start) = ?
+              and datname = current_database()
+            """)) {
       end.setLong(1, session.id());
       end.setString(2, session.origin());
       end.setObject(3, session.since().atOffset(ZoneOffset.UTC));

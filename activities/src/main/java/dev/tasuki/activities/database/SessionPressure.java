@@ -142,14 +142,13 @@ record SessionPressure(
     List<Text> holders =
         byClient().stream()
             .limit(MOST_NAMED)
-            .map(
-                one ->
-                    Text.of(
-                        "sessions.holder",
-                        one.getKey(),
-                        one.getValue().size(),
-                        one.getValue().stream().filter(DatabaseSession::idle).count(),
-                        one.getValue().stream().filter(DatabaseSession::waiting).count()))
+            .map(one ->
+                Text.of(
+                    "sessions.holder",
+                    one.getKey(),
+                    one.getValue().size(),
+                    one.getValue().stream().filter(DatabaseSession::idle).count(),
+                    one.getValue().stream().filter(DatabaseSession::waiting).count()))
             .toList();
     List<DatabaseSession> offered =
         atFault.stream()

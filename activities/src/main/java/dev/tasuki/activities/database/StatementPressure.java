@@ -94,9 +94,8 @@ record StatementPressure(String database, WatchedWork work, SessionClients clien
   /** A statement that ran too often for the rows that were scanned has used an index. */
   private Optional<String> tableOf(Load load) {
     return scannedTables()
-        .filter(
-            table ->
-                rows(table) >= load.calls() * FEWEST_ROWS_OF_A_CALL && load.shape().reads(table))
+        .filter(table ->
+            rows(table) >= load.calls() * FEWEST_ROWS_OF_A_CALL && load.shape().reads(table))
         .findFirst();
   }
 

@@ -81,11 +81,10 @@ record WatchedWork(
   private static List<Load> counted(StatementServer server, Map<String, Total> before)
       throws SQLException {
     Map<String, Total> added = new TreeMap<>(server.totals());
-    added.replaceAll(
-        (id, now) -> {
-          Total then = before.getOrDefault(id, now);
-          return new Total(now.calls() - then.calls(), now.seconds() - then.seconds());
-        });
+    added.replaceAll((id, now) -> {
+      Total then = before.getOrDefault(id, now);
+      return new Total(now.calls() - then.calls(), now.seconds() - then.seconds());
+    });
     List<Load> loads = new ArrayList<>();
     for (Map.Entry<String, Total> one :
         added.entrySet().stream()
@@ -95,14 +94,10 @@ record WatchedWork(
             .toList()) {
       server
           .shape(one.getKey())
-          .ifPresent(
-              shape ->
-                  loads.add(
-                      new Load(
-                          shape,
-                          one.getValue().calls(),
-                          one.getValue().seconds(),
-                          Optional.empty())));
+          .ifPresent(shape ->
+              loads.add(
+                  new Load(
+                      shape, one.getValue().calls(), one.getValue().seconds(), Optional.empty())));
     }
     return loads;
   }

@@ -68,12 +68,8 @@ public record ClusterSurvey(
             .map(ApiObject::name)
             .toList(),
         namespaces.stream()
-            .map(
-                one ->
-                    state(
-                        one.name(),
-                        byNamespace.getOrDefault(one.name(), List.of()),
-                        clock.instant()))
+            .map(one ->
+                state(one.name(), byNamespace.getOrDefault(one.name(), List.of()), clock.instant()))
             .sorted(suspicion.reversed())
             .toList(),
         all.unread());

@@ -46,11 +46,10 @@ final class CustomFields {
       ApiFields.list(list).stream()
           .filter(JsonNode::isObject)
           .limit(MOST)
-          .forEach(
-              condition ->
-                  conditions.add(
-                      ((ObjectNode) condition)
-                          .retain("type", "status", "reason", "message", "lastTransitionTime")));
+          .forEach(condition ->
+              conditions.add(
+                  ((ObjectNode) condition)
+                      .retain("type", "status", "reason", "message", "lastTransitionTime")));
     }
     CustomResource.PHASES.stream()
         .map(pointer -> item.at(pointer).asText(""))
@@ -64,10 +63,9 @@ final class CustomFields {
         .ifPresent(message -> kept.set("message", message));
     status
         .propertyStream()
-        .filter(
-            field ->
-                field.getKey().startsWith("last")
-                    && ApiFields.time(field.getValue()).isAfter(Instant.EPOCH))
+        .filter(field ->
+            field.getKey().startsWith("last")
+                && ApiFields.time(field.getValue()).isAfter(Instant.EPOCH))
         .limit(MOST)
         .forEach(field -> kept.set(field.getKey(), field.getValue()));
     return kept;

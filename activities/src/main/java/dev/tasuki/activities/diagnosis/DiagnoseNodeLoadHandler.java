@@ -24,10 +24,9 @@ public record DiagnoseNodeLoadHandler(KubernetesClients clients, InstantSource c
         lists.require("v1", "Node", "nodes", "", "").stream()
             .filter(one -> names(one).anyMatch(input.node()::equals))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new RunbookException(
-                        RunbookError.TARGET_NOT_FOUND, Text.of("capacity.no-node", input.node())));
+            .orElseThrow(() ->
+                new RunbookException(
+                    RunbookError.TARGET_NOT_FOUND, Text.of("capacity.no-node", input.node())));
     lists.require("v1", "Pod", "pods", "", "spec.nodeName=" + node.name()).stream()
         .map(ApiObject::namespace)
         .distinct()

@@ -36,9 +36,8 @@ public record FindBackendHandler(KubernetesClients clients)
   public Output read(Input input, Attempt attempt) {
     ProbedUrl url =
         ProbedUrl.parse(input.url())
-            .orElseThrow(
-                () ->
-                    new RunbookException(RunbookError.TARGET_INVALID, Text.of("diagnosis.no-url")));
+            .orElseThrow(() ->
+                new RunbookException(RunbookError.TARGET_INVALID, Text.of("diagnosis.no-url")));
     List<String> likelyNamespaces =
         Stream.concat(Stream.of(input.namespace()), url.namespace().stream())
             .filter(namespace -> !namespace.isEmpty())

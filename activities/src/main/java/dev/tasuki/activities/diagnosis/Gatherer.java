@@ -251,10 +251,9 @@ public final class Gatherer {
       } catch (RuntimeException e) {
         boolean busy =
             Stream.of(e, e.getCause())
-                .anyMatch(
-                    cause ->
-                        cause instanceof RunbookException refused
-                            && refused.error() == RunbookError.TARGET_THROTTLED);
+                .anyMatch(cause ->
+                    cause instanceof RunbookException refused
+                        && refused.error() == RunbookError.TARGET_THROTTLED);
         if (!busy || Thread.currentThread().isInterrupted()) {
           throw e;
         }

@@ -78,11 +78,10 @@ final class Redaction {
         && !kind.equals("ReplicaSet")
         && !kind.equals("ControllerRevision")) {
       applied(applied)
-          .ifPresent(
-              copy ->
-                  object.set(
-                      ApiObject.LAST_APPLIED,
-                      clean(kind, copy.retain("spec", "data", "rules", "metadata", "webhooks"))));
+          .ifPresent(copy ->
+              object.set(
+                  ApiObject.LAST_APPLIED,
+                  clean(kind, copy.retain("spec", "data", "rules", "metadata", "webhooks"))));
     }
     clean(kind, object).put("kind", kind).remove(List.of("apiVersion", "binaryData"));
     if (generated) {
@@ -96,13 +95,12 @@ final class Redaction {
     if (object.path("status") instanceof ObjectNode status) {
       status.remove(List.of("images", "nodeInfo", "runtimeHandlers"));
     }
-    revert.ifPresent(
-        one ->
-            object
-                .putObject(ApiObject.REVERTED)
-                .put("by", one.by())
-                .put(one.at().isPresent() ? "at" : "after", one.at().orElse(one.after()).toString())
-                .put("field", one.field()));
+    revert.ifPresent(one ->
+        object
+            .putObject(ApiObject.REVERTED)
+            .put("by", one.by())
+            .put(one.at().isPresent() ? "at" : "after", one.at().orElse(one.after()).toString())
+            .put("field", one.field()));
     return new ApiObject(object);
   }
 
@@ -134,9 +132,8 @@ final class Redaction {
     if (kind.equals("ConfigMap") && object.path("data") instanceof ObjectNode data) {
       boolean rows = object.at("/metadata/labels").has(TeamKnowledge.ROWS);
       ApiFields.map(data)
-          .forEach(
-              (key, value) ->
-                  data.put(key, rows ? Masks.over(ShortText.of(value, ROWS)) : entry(key, value)));
+          .forEach((key, value) ->
+              data.put(key, rows ? Masks.over(ShortText.of(value, ROWS)) : entry(key, value)));
       object.remove("binaryData");
       walk(object.path("metadata"));
     } else {
@@ -151,13 +148,12 @@ final class Redaction {
       if (object.path("annotations") instanceof ObjectNode notes) {
         notes.remove(List.of(APPLIED, ChangeMark.ANNOTATION));
         ApiFields.map(notes)
-            .forEach(
-                (key, value) ->
-                    notes.put(
-                        key,
-                        KEPT_ANNOTATION.matcher(key).matches()
-                            ? ShortText.of(value, key.equals(TeamKnowledge.NORMAL) ? FILE : 200)
-                            : hidden(value)));
+            .forEach((key, value) ->
+                notes.put(
+                    key,
+                    KEPT_ANNOTATION.matcher(key).matches()
+                        ? ShortText.of(value, key.equals(TeamKnowledge.NORMAL) ? FILE : 200)
+                        : hidden(value)));
       }
       for (String list : List.of("env", "httpHeaders")) {
         for (JsonNode entry : ApiFields.list(object.path(list))) {

@@ -163,19 +163,16 @@ public final class ActionActivity implements DynamicActivity {
     SortedMap<String, Object> code = new TreeMap<>();
     shared
         .code()
-        .forEach(
-            (name, digest) ->
-                code.put(
-                    name,
-                    credentials.code(
-                        shared.calls().getFirst(), digest, CallVerifier.caller(task))));
+        .forEach((name, digest) ->
+            code.put(
+                name,
+                credentials.code(shared.calls().getFirst(), digest, CallVerifier.caller(task))));
     return shared.calls().stream()
-        .map(
-            call -> {
-              SortedMap<String, Object> input = new TreeMap<>(call.input());
-              input.putAll(code);
-              return call.withInput(input);
-            })
+        .map(call -> {
+          SortedMap<String, Object> input = new TreeMap<>(call.input());
+          input.putAll(code);
+          return call.withInput(input);
+        })
         .toList();
   }
 

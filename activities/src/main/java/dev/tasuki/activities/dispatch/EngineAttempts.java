@@ -73,12 +73,11 @@ public final class EngineAttempts {
         .getInfo()
         .getHeartbeatDetails()
         .filter(details -> details.getPayloadsCount() > 0)
-        .map(
-            details ->
-                options
-                    .getDataConverter()
-                    .withContext(new WorkflowSerializationContext(options.getNamespace(), workflow))
-                    .fromPayload(details.getPayloads(0), Map.class, Map.class))
+        .map(details ->
+            options
+                .getDataConverter()
+                .withContext(new WorkflowSerializationContext(options.getNamespace(), workflow))
+                .fromPayload(details.getPayloads(0), Map.class, Map.class))
         .map(Json::tree);
   }
 }

@@ -149,11 +149,10 @@ record HandlerCall<I extends Record, O>(
 
   private ActionAnswer actOrCleanUp(I input) {
     try {
-      return Answers.recorded(
-          () ->
-              ActionActivity.ofTeam(handler)
-                  ? attempt.interruptibly(() -> handler.act(input, attempt))
-                  : handler.act(input, attempt));
+      return Answers.recorded(() ->
+          ActionActivity.ofTeam(handler)
+              ? attempt.interruptibly(() -> handler.act(input, attempt))
+              : handler.act(input, attempt));
     } catch (RuntimeException e) {
       throw new AttemptCleanUp<>(handler, input, attempt).after(e);
     }

@@ -137,10 +137,9 @@ public final class HandlerList {
     return whyUnusable
         .apply(action)
         .map(why -> new RunbookException(RunbookError.OWN_ACTION_INVALID, why))
-        .orElseGet(
-            () ->
-                new RunbookException(
-                    RunbookError.ACTION_UNKNOWN,
-                    Text.of("handler.unknown", action).then(Text.of("plugin-code.missing"))));
+        .orElseGet(() ->
+            new RunbookException(
+                RunbookError.ACTION_UNKNOWN,
+                Text.of("handler.unknown", action).then(Text.of("plugin-code.missing"))));
   }
 }

@@ -64,12 +64,11 @@ public final class SharedActivity {
     List<SharedAnswer.Result> results =
         threads.run(
             calls.stream()
-                .<Supplier<SharedAnswer.Result>>map(
-                    call ->
-                        () ->
-                            phase == ActionPhase.LOOK
-                                ? preview(lastPreview, () -> result(attempts, task, call))
-                                : result(attempts, task, call))
+                .<Supplier<SharedAnswer.Result>>map(call ->
+                    () ->
+                        phase == ActionPhase.LOOK
+                            ? preview(lastPreview, () -> result(attempts, task, call))
+                            : result(attempts, task, call))
                 .toList());
     return new SharedAnswer(bounded(results, phase));
   }

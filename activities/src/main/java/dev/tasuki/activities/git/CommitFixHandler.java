@@ -94,12 +94,11 @@ public record CommitFixHandler(
         facts(repository, difference),
         effects,
         () ->
-            repository.work(
-                _ -> {
-                  checkApproved(input, repository, attempt);
-                  return new CommitFix.Output(
-                      repository.publish(copy, input.branch(), commit, attempt), output.subject());
-                }));
+            repository.work(_ -> {
+              checkApproved(input, repository, attempt);
+              return new CommitFix.Output(
+                  repository.publish(copy, input.branch(), commit, attempt), output.subject());
+            }));
   }
 
   private static NewTree tree(RepositoryCopy copy, RevCommit head, CommitFix.Input input)

@@ -39,11 +39,10 @@ public record DeleteBranchHandler(GitRepositories repositories)
         facts,
         List.of(Text.of("git.deletes", input.branch(), repository.declared().project())),
         () ->
-            repository.work(
-                copy -> {
-                  copy.push(input.branch(), head.get(), ObjectId.zeroId(), attempt);
-                  return new GitContracts.Changed(true);
-                }));
+            repository.work(copy -> {
+              copy.push(input.branch(), head.get(), ObjectId.zeroId(), attempt);
+              return new GitContracts.Changed(true);
+            }));
   }
 
   private static boolean isOwn(

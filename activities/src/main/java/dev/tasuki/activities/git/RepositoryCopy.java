@@ -178,11 +178,10 @@ public final class RepositoryCopy {
   /** The same for a branch that must be there. */
   public RevCommit head(String branch) throws IOException {
     return find(branch)
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.TARGET_NOT_FOUND,
-                    Text.of("git.no-branch", declared.project(), branch)));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.TARGET_NOT_FOUND,
+                Text.of("git.no-branch", declared.project(), branch)));
   }
 
   /** One of the commits that were fetched, by its hash or the beginning of that. */

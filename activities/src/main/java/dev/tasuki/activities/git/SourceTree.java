@@ -124,10 +124,9 @@ public final class SourceTree {
       throw new UncheckedIOException(e);
     }
     return files.stream()
-        .filter(
-            file ->
-                !(edits.containsKey(file) || other.edits.containsKey(file))
-                    || !text(file).equals(other.text(file)))
+        .filter(file ->
+            !(edits.containsKey(file) || other.edits.containsKey(file))
+                || !text(file).equals(other.text(file)))
         .toList();
   }
 
@@ -177,11 +176,10 @@ public final class SourceTree {
       throw new UncheckedIOException(e);
     }
     found.keySet().removeAll(edits.keySet());
-    edits.forEach(
-        (path, edited) ->
-            edited
-                .filter(text -> paths.test(path) && texts.test(text))
-                .ifPresent(text -> found.put(path, text)));
+    edits.forEach((path, edited) ->
+        edited
+            .filter(text -> paths.test(path) && texts.test(text))
+            .ifPresent(text -> found.put(path, text)));
     return found;
   }
 

@@ -81,9 +81,8 @@ record YamlPlaces(HiddenParts hidden, int offset) {
     List<SourceNode> nodes =
         Stream.of("command", "args")
             .flatMap(key -> container.entry(key).stream())
-            .flatMap(
-                one ->
-                    one.node().data().isArray() ? one.node().children().stream() : Stream.of(one))
+            .flatMap(one ->
+                one.node().data().isArray() ? one.node().children().stream() : Stream.of(one))
             .map(Child::node)
             .toList();
     if (nodes.isEmpty()) {

@@ -62,20 +62,19 @@ final class BadVersions {
     List<Versions> all = new ArrayList<>();
     blame
         .wanted()
-        .forEach(
-            (field, good) -> {
-              String name = nameOf(good);
-              List<String> bad =
-                  blame.badValues(field).stream()
-                      .filter(image -> nameOf(image).equals(name) && !image.equals(name))
-                      .map(image -> image.substring(name.length() + 1))
-                      .toList();
-              if (field.path().getLast().equals("image") && !bad.isEmpty()) {
-                all.add(
-                    new Versions(
-                        name, bad, good.substring(Math.min(good.length(), name.length() + 1))));
-              }
-            });
+        .forEach((field, good) -> {
+          String name = nameOf(good);
+          List<String> bad =
+              blame.badValues(field).stream()
+                  .filter(image -> nameOf(image).equals(name) && !image.equals(name))
+                  .map(image -> image.substring(name.length() + 1))
+                  .toList();
+          if (field.path().getLast().equals("image") && !bad.isEmpty()) {
+            all.add(
+                new Versions(
+                    name, bad, good.substring(Math.min(good.length(), name.length() + 1))));
+          }
+        });
     return all.stream().distinct().toList();
   }
 
@@ -89,18 +88,17 @@ final class BadVersions {
     for (String file : edit.files()) {
       Map<String, String> now = values(tree, file);
       values(edit.after().state().tree(edit.branch()), file)
-          .forEach(
-              (address, good) -> {
-                String parent = address.replaceFirst("\\.(version|targetRevision)$", "");
-                String name =
-                    parent.startsWith("dependencies.")
-                        ? parent.substring("dependencies.".length())
-                        : now.getOrDefault(parent + ".chart", "");
-                String bad = now.getOrDefault(address, good);
-                if (!parent.equals(address) && !name.isEmpty() && !bad.equals(good)) {
-                  all.add(new Versions(name, List.of(bad), good));
-                }
-              });
+          .forEach((address, good) -> {
+            String parent = address.replaceFirst("\\.(version|targetRevision)$", "");
+            String name =
+                parent.startsWith("dependencies.")
+                    ? parent.substring("dependencies.".length())
+                    : now.getOrDefault(parent + ".chart", "");
+            String bad = now.getOrDefault(address, good);
+            if (!parent.equals(address) && !name.isEmpty() && !bad.equals(good)) {
+              all.add(new Versions(name, List.of(bad), good));
+            }
+          });
     }
     return all;
   }

@@ -44,13 +44,12 @@ record CommitArrival(
     List<Text> reasons = new ArrayList<>();
     blockers.forEach(
         one -> reasons.add(Text.of("sync.blocks", one.application().shown(), one.sync().shown())));
-    flux.ifPresent(
-        wait ->
-            reasons.add(
-                Text.of(
-                    "sync.flux-waits",
-                    wait.until(),
-                    OutsideText.line(Masks.over(wait.message()), 200))));
+    flux.ifPresent(wait ->
+        reasons.add(
+            Text.of(
+                "sync.flux-waits",
+                wait.until(),
+                OutsideText.line(Masks.over(wait.message()), 200))));
     Text why = reasons.isEmpty() ? says() : Text.join(" ", reasons);
     List<Blocker> due = blockers.stream().filter(Blocker::due).toList();
     return new ReadSyncStatus.Output(
@@ -129,10 +128,9 @@ record CommitArrival(
         status
             .path("conditions")
             .valueStream()
-            .anyMatch(
-                one ->
-                    one.path("type").asText().equals("Ready")
-                        && one.path("status").asText().equals("True"));
+            .anyMatch(one ->
+                one.path("type").asText().equals("Ready")
+                    && one.path("status").asText().equals("True"));
     if (!ready) {
       return "";
     }

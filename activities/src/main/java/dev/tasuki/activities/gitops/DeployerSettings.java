@@ -39,24 +39,21 @@ final class DeployerSettings {
     return pointers(top.object().path("spec"), JsonPointer.compile("/spec"))
         .filter(pointer -> overlaps(top.object().at(pointer).asText(), value))
         .limit(MOST_TRIES)
-        .filter(
-            pointer ->
-                without(application, pointer)
-                    .ifValid(head.state())
-                    .filter(other -> other.manifests().has(field))
-                    .filter(other -> !other.manifests().value(field).equals(value))
-                    .isPresent())
+        .filter(pointer ->
+            without(application, pointer)
+                .ifValid(head.state())
+                .filter(other -> other.manifests().has(field))
+                .filter(other -> !other.manifests().value(field).equals(value))
+                .isPresent())
         .findFirst()
-        .map(
-            pointer ->
-                Text.of(
-                    "trace.in-settings",
-                    field.shown(),
-                    OutsideText.line(
-                        Masks.over(
-                            String.join(".", Scalars.path(top.object(), pointer.toString()))),
-                        200),
-                    top.shown()));
+        .map(pointer ->
+            Text.of(
+                "trace.in-settings",
+                field.shown(),
+                OutsideText.line(
+                    Masks.over(String.join(".", Scalars.path(top.object(), pointer.toString()))),
+                    200),
+                top.shown()));
   }
 
   private static boolean overlaps(String setting, String value) {

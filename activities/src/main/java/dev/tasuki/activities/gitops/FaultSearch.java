@@ -62,12 +62,11 @@ record FaultSearch(FaultyFields fault, Control control, RenderingContext context
     Optional<FaultySync> sync = blame.flatMap(one -> syncOf(one.named()));
     Text origin =
         blame
-            .map(
-                one ->
-                    BlameText.origin(
-                        one,
-                        one.shownFields(fields.stream().map(FaultyFields.Field::field).toList()),
-                        sync))
+            .map(one ->
+                BlameText.origin(
+                    one,
+                    one.shownFields(fields.stream().map(FaultyFields.Field::field).toList()),
+                    sync))
             .orElse(Text.EMPTY);
     FixPlan plan = new FixPlan(application, shown.get().rendering(), fields, blame);
     try {
@@ -137,18 +136,13 @@ record FaultSearch(FaultyFields fault, Control control, RenderingContext context
     return control.sources().stream()
         .filter(source -> source.deployer().equals(control.chain().getFirst()))
         .filter(_ -> !change.isOfParent())
-        .filter(
-            source ->
-                context
-                    .revisions()
-                    .branch(source.url(), source.branch())
-                    .equals(Optional.of(branch)))
+        .filter(source ->
+            context.revisions().branch(source.url(), source.branch()).equals(Optional.of(branch)))
         .findFirst()
-        .flatMap(
-            source ->
-                branch
-                    .repository()
-                    .work(_ -> FaultySync.bringing(source, branch.copy(), change.commit())));
+        .flatMap(source ->
+            branch
+                .repository()
+                .work(_ -> FaultySync.bringing(source, branch.copy(), change.commit())));
   }
 
   /** Somebody has changed the cluster, or the rendering is not the controller's. */
@@ -158,11 +152,10 @@ record FaultSearch(FaultyFields fault, Control control, RenderingContext context
         .filter(field -> !head.manifests().value(field).isEmpty())
         .filter(_ -> fault.changedAt().isEmpty() || fault.isGoodIn(head))
         .findFirst()
-        .map(
-            field ->
-                GitFinding.corrected(
-                    Text.of("trace.other-rendered", field.shown(), head.manifests().shown(field)),
-                    TraceFault.GitFix.NONE))
+        .map(field ->
+            GitFinding.corrected(
+                Text.of("trace.other-rendered", field.shown(), head.manifests().shown(field)),
+                TraceFault.GitFix.NONE))
         .orElseGet(() -> GitFinding.nothing(Text.of("trace.not-reproduced", fault.object())));
   }
 }

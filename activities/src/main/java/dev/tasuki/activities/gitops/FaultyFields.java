@@ -98,10 +98,9 @@ record FaultyFields(
     }
     List<Field> pointed = ReleaseSuspects.among(shown, cause);
     return shown.stream()
-        .filter(
-            field ->
-                pointed.contains(field)
-                    || pointed.stream().anyMatch(one -> areOneItem(one, field, shown)))
+        .filter(field ->
+            pointed.contains(field)
+                || pointed.stream().anyMatch(one -> areOneItem(one, field, shown)))
         .toList();
   }
 
@@ -163,14 +162,13 @@ record FaultyFields(
     Map<List<String>, String> proposed = scalars(path, wanted(input));
     List<Field> fields =
         differing(now, proposed)
-            .map(
-                key ->
-                    new Field(
-                        new ObjectField(input.namespace(), input.object(), key),
-                        now.getOrDefault(key, ""),
-                        now.getOrDefault(key, ""),
-                        "",
-                        proposed.getOrDefault(key, "")))
+            .map(key ->
+                new Field(
+                    new ObjectField(input.namespace(), input.object(), key),
+                    now.getOrDefault(key, ""),
+                    now.getOrDefault(key, ""),
+                    "",
+                    proposed.getOrDefault(key, "")))
             .toList();
     return new FaultyFields(input.object(), fields, lastDeployed(object), false, input.cause());
   }
@@ -202,11 +200,10 @@ record FaultyFields(
                 .flatMap(present -> history.otherReleases(present).stream())
                 .findFirst();
     Optional<Revision> bad =
-        good.flatMap(
-            one ->
-                history.otherReleases(one).reversed().stream()
-                    .filter(other -> other.number() > one.number())
-                    .findFirst());
+        good.flatMap(one ->
+            history.otherReleases(one).reversed().stream()
+                .filter(other -> other.number() > one.number())
+                .findFirst());
     if (good.isEmpty() || bad.isEmpty()) {
       return new FaultyFields(input.object(), List.of(), Optional.empty(), true, input.cause());
     }
@@ -217,14 +214,13 @@ record FaultyFields(
     List<Field> fields =
         differing(after, before)
             .filter(key -> !key.getLast().matches("pod-template-hash|.*restarted.*"))
-            .map(
-                key ->
-                    new Field(
-                        new ObjectField(input.namespace(), input.object(), key),
-                        after.getOrDefault(key, ""),
-                        now.getOrDefault(key, ""),
-                        before.getOrDefault(key, ""),
-                        ""))
+            .map(key ->
+                new Field(
+                    new ObjectField(input.namespace(), input.object(), key),
+                    after.getOrDefault(key, ""),
+                    now.getOrDefault(key, ""),
+                    before.getOrDefault(key, ""),
+                    ""))
             .toList();
     // A template that the workload has had before brings its old revision back.
     Instant created = bad.get().resource().created();
@@ -264,10 +260,9 @@ record FaultyFields(
     return object
         .at("/metadata/managedFields")
         .valueStream()
-        .filter(
-            entry ->
-                !entry.path("subresource").asText().equals("status")
-                    && !entry.path("manager").asText().equals("kube-controller-manager"))
+        .filter(entry ->
+            !entry.path("subresource").asText().equals("status")
+                && !entry.path("manager").asText().equals("kube-controller-manager"))
         .max(Comparator.comparing(entry -> ApiFields.time(entry.path("time"))))
         .filter(entry -> DEPLOYER.matcher(entry.path("manager").asText()).matches())
         .map(entry -> ApiFields.time(entry.path("time")));

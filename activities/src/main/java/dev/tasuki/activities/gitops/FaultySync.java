@@ -36,11 +36,10 @@ record FaultySync(
     boolean argo = deployer.tool() == Controller.Tool.ARGOCD;
     Stream<GitSource.Sync> near =
         syncs.stream()
-            .filter(
-                one ->
-                    !one.commit().isEmpty()
-                        && !changed.isBefore(argo ? one.began() : one.began().minus(LAG))
-                        && !changed.isAfter(one.ended().plus(LAG)));
+            .filter(one ->
+                !one.commit().isEmpty()
+                    && !changed.isBefore(argo ? one.began() : one.began().minus(LAG))
+                    && !changed.isAfter(one.ended().plus(LAG)));
     Optional<GitSource.Sync> found =
         argo
             ? near.reduce((_, later) -> later)

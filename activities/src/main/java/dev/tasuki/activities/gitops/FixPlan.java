@@ -90,10 +90,9 @@ record FixPlan(
     }
     List<ObjectField> harmed =
         edit.get().side().stream()
-            .filter(
-                field ->
-                    edit.get().takesOthersAlong(blamed.wanted().size())
-                        || blamed.isHarmed(field, head, edit.get().after()))
+            .filter(field ->
+                edit.get().takesOthersAlong(blamed.wanted().size())
+                    || blamed.isHarmed(field, head, edit.get().after()))
             .toList();
     return harmed.isEmpty()
         ? new FixProposal(this, head, search).of(edit.get())
@@ -143,14 +142,12 @@ record FixPlan(
       return GitFinding.notInGit(setting.get());
     }
     return none(
-        setting.orElseGet(
-            () ->
-                !pinned.isEmpty()
-                    ? pinned
-                    : field.wanted().isEmpty()
-                        ? Text.of("trace.no-commit", field.field().object())
-                        : Text.of(
-                            "trace.no-place", field.field().shown(), field.field().object())));
+        setting.orElseGet(() ->
+            !pinned.isEmpty()
+                ? pinned
+                : field.wanted().isEmpty()
+                    ? Text.of("trace.no-commit", field.field().object())
+                    : Text.of("trace.no-place", field.field().shown(), field.field().object())));
   }
 
   /** None if it is not known which of several fields is at fault. */
@@ -168,9 +165,8 @@ record FixPlan(
         blame.filter(_ -> !wanted.isEmpty()).map(Blame::since).orElse(List.of());
     String namespace = fields.getFirst().field().namespace();
     return named
-        .flatMap(
-            field ->
-                FaultDigests.of(field, wanted, faulty.manifests(), earlier, namespace).stream())
+        .flatMap(field ->
+            FaultDigests.of(field, wanted, faulty.manifests(), earlier, namespace).stream())
         .distinct()
         .limit(MOST_FAULTS)
         .toList();

@@ -77,12 +77,11 @@ record FixProposal(FixPlan plan, RenderedState head, SmallestEdit search) {
   private Controller reader(SmallestEdit.Found edit) {
     List<Controller> readers =
         edit.files().stream()
-            .flatMap(
-                file ->
-                    head
-                        .readerOf(edit.branch(), file)
-                        .or(() -> edit.after().readerOf(edit.branch(), file))
-                        .stream())
+            .flatMap(file ->
+                head
+                    .readerOf(edit.branch(), file)
+                    .or(() -> edit.after().readerOf(edit.branch(), file))
+                    .stream())
             .toList();
     return plan.application().chain().reversed().stream()
         .filter(readers::contains)
@@ -130,15 +129,11 @@ record FixProposal(FixPlan plan, RenderedState head, SmallestEdit search) {
     // A responder may confirm another value, so the splice takes it from "to".
     List<Splice> splices =
         edit.pieces().stream()
-            .map(
-                piece ->
-                    sets && piece.equals(first)
-                        ? Splice.writing(
-                            first.file(),
-                            (int) first.splice().start(),
-                            (int) first.splice().end(),
-                            "")
-                        : piece.splice())
+            .map(piece ->
+                sets && piece.equals(first)
+                    ? Splice.writing(
+                        first.file(), (int) first.splice().start(), (int) first.splice().end(), "")
+                    : piece.splice())
             .toList();
     return new TraceFault.GitFix(
         branch.repository().declared().name(),

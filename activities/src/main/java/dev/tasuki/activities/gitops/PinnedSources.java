@@ -30,11 +30,10 @@ final class PinnedSources {
         .filter(source -> source.path("chart").isTextual())
         .filter(source -> source.has("repoURL") || isHelmRepository(source.path("sourceRef")))
         .findFirst()
-        .map(
-            source ->
-                source.path("chart").asText()
-                    + " "
-                    + source.path("targetRevision").asText(source.path("version").asText()))
+        .map(source ->
+            source.path("chart").asText()
+                + " "
+                + source.path("targetRevision").asText(source.path("version").asText()))
         .map(chart -> text(application, chart.strip()))
         .orElse(Text.EMPTY);
   }

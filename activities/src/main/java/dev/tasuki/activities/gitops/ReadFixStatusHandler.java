@@ -41,14 +41,13 @@ public record ReadFixStatusHandler(KubernetesClients clients)
     boolean readable = kindAndName.length == 2 && !kindAndName[0].equals("Secret");
     return new RenderedObjects(
         ReviewedKinds.find(kindAndName[0]).filter(_ -> readable).stream()
-            .flatMap(
-                kind ->
-                    new ObjectReads(client)
-                            .get(
-                                ApiPaths.definition(client, kind.apiVersion(), kindAndName[0]),
-                                field.namespace(),
-                                kindAndName[1])
-                            .stream())
+            .flatMap(kind ->
+                new ObjectReads(client)
+                        .get(
+                            ApiPaths.definition(client, kind.apiVersion(), kindAndName[0]),
+                            field.namespace(),
+                            kindAndName[1])
+                        .stream())
             .<JsonNode>map(object -> object)
             .toList());
   }

@@ -47,14 +47,13 @@ public record ReadSyncStatusHandler(
       return new CommitArrival(sources, below, input.object(), _ -> false)
           .status("", clock.instant());
     }
-    return repository.work(
-        copy -> {
-          var _ = copy.head(input.base());
-          List<GitSource> following = following(sources, input.base(), copy);
-          Set<String> withCommit = withCommit(following, input.commit(), copy);
-          return new CommitArrival(following, below, input.object(), withCommit::contains)
-              .status(input.commit(), clock.instant());
-        });
+    return repository.work(copy -> {
+      var _ = copy.head(input.base());
+      List<GitSource> following = following(sources, input.base(), copy);
+      Set<String> withCommit = withCommit(following, input.commit(), copy);
+      return new CommitArrival(following, below, input.object(), withCommit::contains)
+          .status(input.commit(), clock.instant());
+    });
   }
 
   /** From the Application below up to the named parent; empty if the input names no parent. */

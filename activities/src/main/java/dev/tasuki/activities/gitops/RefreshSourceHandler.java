@@ -53,11 +53,10 @@ public record RefreshSourceHandler(KubernetesClients clients)
         new ControllerSearch(clients, attempt.call())
             .sourcesOf(input.kind(), input.namespace(), input.name()).stream()
                 .findFirst()
-                .orElseThrow(
-                    () ->
-                        new RunbookException(
-                            RunbookError.TARGET_NOT_FOUND,
-                            Text.of("gitops.no-source", input.kind(), input.name())));
+                .orElseThrow(() ->
+                    new RunbookException(
+                        RunbookError.TARGET_NOT_FOUND,
+                        Text.of("gitops.no-source", input.kind(), input.name())));
     GitSource.Fetcher fetcher = source.fetcher();
     String cluster = source.deployer().cluster();
     return new OneObject(

@@ -112,10 +112,8 @@ public record Tracer(Renderings renderings, ActionCall call, InstantSource clock
         pauseHolds,
         sync.flatMap(FaultySync::before).map(GitSource.Sync::id).orElse(-1L),
         sync.stream()
-            .flatMap(
-                one ->
-                    one.later().stream()
-                        .filter(later -> !later.commit().equals(one.sync().commit())))
+            .flatMap(one ->
+                one.later().stream().filter(later -> !later.commit().equals(one.sync().commit())))
             .map(later -> ShortHash.of(later.commit()))
             .distinct()
             .limit(10)

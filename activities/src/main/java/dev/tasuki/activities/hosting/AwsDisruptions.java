@@ -151,13 +151,11 @@ final class AwsDisruptions {
   /** DNS does not say which cluster is behind a record, unless its set identifier is the name. */
   private static Optional<Text> trafficLeaves(PreviewedChange change) {
     return change.clusters().all().stream()
-        .filter(
-            it ->
-                Stream.of(it.cluster().name(), it.eksName())
-                    .anyMatch(
-                        name ->
-                            change.value("to").path(name).asLong(Long.MAX_VALUE) == 0
-                                && change.value("from").path(name).asLong() > 0))
+        .filter(it ->
+            Stream.of(it.cluster().name(), it.eksName())
+                .anyMatch(name ->
+                    change.value("to").path(name).asLong(Long.MAX_VALUE) == 0
+                        && change.value("from").path(name).asLong() > 0))
         .findFirst()
         .map(it -> Text.of("hosting.failover", it.cluster().name()));
   }

@@ -19,9 +19,8 @@ record Host(String node, String instance, String nodeGroup, String zone, Set<Str
   boolean isCalled(String name) {
     return (!instance.isEmpty() && instance.equals(name))
         || names.stream()
-            .anyMatch(
-                own ->
-                    own.equalsIgnoreCase(name) || isShortFor(own, name) || isShortFor(name, own));
+            .anyMatch(own ->
+                own.equalsIgnoreCase(name) || isShortFor(own, name) || isShortFor(name, own));
   }
 
   private static boolean isShortFor(String label, String name) {

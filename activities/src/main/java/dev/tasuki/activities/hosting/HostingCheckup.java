@@ -46,9 +46,8 @@ public record HostingCheckup(HostingClusters clusters, Supplier<Library> library
 
   private static boolean reaches(ContractFacts call, Target cluster) {
     return Disruption.of(call).stream()
-        .anyMatch(
-            it ->
-                it.reach() == Disruption.Reach.NODE
-                    || (it.reach() == Disruption.Reach.ACCOUNT && !cluster.account().isEmpty()));
+        .anyMatch(it ->
+            it.reach() == Disruption.Reach.NODE
+                || (it.reach() == Disruption.Reach.ACCOUNT && !cluster.account().isEmpty()));
   }
 }

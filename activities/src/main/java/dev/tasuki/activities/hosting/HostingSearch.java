@@ -49,14 +49,13 @@ record HostingSearch(ThisMachine machine, KubernetesClients clients) {
     Map<String, Host> hosts = new HashMap<>();
     return installation(client, found.get()).stream()
         .filter(pod -> !nodeOf(pod).isEmpty() && !hasEnded(pod))
-        .map(
-            pod ->
-                new OwnPod(
-                    own.namespace(),
-                    pod.getMetadata().getName(),
-                    workloadOf(pod),
-                    label(pod, INSTANCE),
-                    hosts.computeIfAbsent(nodeOf(pod), node -> host(client, node))))
+        .map(pod ->
+            new OwnPod(
+                own.namespace(),
+                pod.getMetadata().getName(),
+                workloadOf(pod),
+                label(pod, INSTANCE),
+                hosts.computeIfAbsent(nodeOf(pod), node -> host(client, node))))
         .toList();
   }
 
@@ -64,14 +63,13 @@ record HostingSearch(ThisMachine machine, KubernetesClients clients) {
     if (label(own, NAME).isEmpty() || label(own, INSTANCE).isEmpty()) {
       return List.of(own);
     }
-    return ifAllowed(
-            () ->
-                client
-                    .pods()
-                    .inNamespace(own.getMetadata().getNamespace())
-                    .withLabels(Map.of(NAME, label(own, NAME), INSTANCE, label(own, INSTANCE)))
-                    .list()
-                    .getItems())
+    return ifAllowed(() ->
+            client
+                .pods()
+                .inNamespace(own.getMetadata().getNamespace())
+                .withLabels(Map.of(NAME, label(own, NAME), INSTANCE, label(own, INSTANCE)))
+                .list()
+                .getItems())
         .orElse(List.of(own));
   }
 

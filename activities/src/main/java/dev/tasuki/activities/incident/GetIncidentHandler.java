@@ -86,19 +86,17 @@ public record GetIncidentHandler(
     List<Standing> all =
         view.runs().stream()
             .filter(run -> !run.open())
-            .flatMap(
-                run ->
-                    Bookkeeping.realChanges(run)
-                        .filter(it -> it.undo() != UndoState.UNDONE && it.undo() != UndoState.DEBT)
-                        .filter(it -> it.certain() && it.cleanUp().filter(CleanUp::done).isEmpty())
-                        .map(
-                            it ->
-                                new Standing(
-                                    run.runbook(),
-                                    ShortText.of(it.path(), 300),
-                                    it.action(),
-                                    ReportedChange.cleanupItem(run, it),
-                                    it.cleanUp().isPresent())))
+            .flatMap(run ->
+                Bookkeeping.realChanges(run)
+                    .filter(it -> it.undo() != UndoState.UNDONE && it.undo() != UndoState.DEBT)
+                    .filter(it -> it.certain() && it.cleanUp().filter(CleanUp::done).isEmpty())
+                    .map(it ->
+                        new Standing(
+                            run.runbook(),
+                            ShortText.of(it.path(), 300),
+                            it.action(),
+                            ReportedChange.cleanupItem(run, it),
+                            it.cleanUp().isPresent())))
             .toList();
     return all.subList(Math.max(0, all.size() - 100), all.size());
   }

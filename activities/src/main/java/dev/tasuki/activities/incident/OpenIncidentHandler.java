@@ -47,11 +47,10 @@ public record OpenIncidentHandler(IncidentAccess incidents, Optional<String> csi
         occasion
             .filter(it -> it.severity().isPresent())
             .map(Occasion::incident)
-            .or(
-                () ->
-                    drill
-                        ? Optional.empty()
-                        : incidents.openFor(call.run(), call.target().name(), input.service()));
+            .or(() ->
+                drill
+                    ? Optional.empty()
+                    : incidents.openFor(call.run(), call.target().name(), input.service()));
     if (there.isPresent()) {
       return Prepared.change(
           Map.of(),

@@ -52,12 +52,11 @@ public record DescribeServiceHandler(Systems systems) implements ReadingHandler<
         .list("/items")
         .stream()
         .filter(entity -> entity.has("") && names.contains(EntityName.of(entity)))
-        .map(
-            entity ->
-                new ServiceEntity(
-                    entity,
-                    related(entity, "dependsOn", "consumesApi"),
-                    related(entity, "dependencyOf", "apiConsumedBy")));
+        .map(entity ->
+            new ServiceEntity(
+                entity,
+                related(entity, "dependsOn", "consumesApi"),
+                related(entity, "dependencyOf", "apiConsumedBy")));
   }
 
   private static List<EntityName> related(SystemAnswer entity, String... types) {

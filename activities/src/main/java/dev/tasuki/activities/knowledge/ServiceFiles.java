@@ -59,23 +59,20 @@ final class ServiceFiles {
     String[] needs = {"dependsOn", "consumesApis"};
     String[] serves = {"dependencyOf"};
     return Optional.ofNullable(entities.get(name))
-        .map(
-            entity ->
-                new ServiceEntity(
-                    entity, related(entity, needs, serves), related(entity, serves, needs)));
+        .map(entity ->
+            new ServiceEntity(
+                entity, related(entity, needs, serves), related(entity, serves, needs)));
   }
 
   /** A relation may be written at either of its ends. */
   private List<EntityName> related(SystemAnswer entity, String[] here, String[] there) {
     EntityName own = EntityName.of(entity);
     List<EntityName> related = new ArrayList<>(named(entity, here));
-    entities.forEach(
-        (name, other) -> {
-          if (named(other, there).stream()
-              .anyMatch(reference -> reference.meanings().contains(own))) {
-            related.add(name);
-          }
-        });
+    entities.forEach((name, other) -> {
+      if (named(other, there).stream().anyMatch(reference -> reference.meanings().contains(own))) {
+        related.add(name);
+      }
+    });
     return related;
   }
 

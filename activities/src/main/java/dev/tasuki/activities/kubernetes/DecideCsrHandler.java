@@ -101,12 +101,10 @@ public record DecideCsrHandler(KubernetesClients clients, InstantSource clock)
     }
     certificate
         .flaw(input.names())
-        .ifPresent(
-            flaw -> {
-              throw new RunbookException(
-                  RunbookError.TARGET_INVALID,
-                  Text.of("csr.not-approvable", input.request(), flaw));
-            });
+        .ifPresent(flaw -> {
+          throw new RunbookException(
+              RunbookError.TARGET_INVALID, Text.of("csr.not-approvable", input.request(), flaw));
+        });
   }
 
   /**

@@ -103,13 +103,11 @@ public record EventsHandler(KubernetesClients clients, InstantSource clock)
   /** Merges identical reports about one object that come from different reporters or times. */
   private static List<Report> merged(Stream<Report> reports) {
     SortedMap<String, Report> merged = new TreeMap<>();
-    reports.forEach(
-        report ->
-            merged.merge(
-                Json.write(
-                    List.of(report.about(), report.type(), report.reason(), report.message())),
-                report,
-                EventsHandler::both));
+    reports.forEach(report ->
+        merged.merge(
+            Json.write(List.of(report.about(), report.type(), report.reason(), report.message())),
+            report,
+            EventsHandler::both));
     return new ArrayList<>(merged.values());
   }
 

@@ -114,12 +114,11 @@ final class RequestedCertificate {
         .filter(name -> !expected.contains(name))
         .map(name -> "CN " + AnswerLimits.quoted(name))
         .findFirst()
-        .or(
-            () ->
-                asked.alternatives().stream()
-                    .filter(name -> expected.stream().noneMatch(name::isWritten))
-                    .map(RequestedCertificate::shown)
-                    .findFirst())
+        .or(() ->
+            asked.alternatives().stream()
+                .filter(name -> expected.stream().noneMatch(name::isWritten))
+                .map(RequestedCertificate::shown)
+                .findFirst())
         .map(name -> Text.of("csr.other-name", name));
   }
 

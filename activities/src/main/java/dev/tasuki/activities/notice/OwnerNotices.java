@@ -76,19 +76,15 @@ public record OwnerNotices(
             notice.lines().stream().map(line -> line.in(language)).toList(),
             notice
                 .link()
-                .map(
-                    link ->
-                        new WebhookNotice.Link(
-                            Text.of("notices.webhook.open").in(language), link))));
+                .map(link ->
+                    new WebhookNotice.Link(Text.of("notices.webhook.open").in(language), link))));
     return new NoticeTold(webhook);
   }
 
   private NoticeTold post(SlackApi api, NoticeRequest request, OwnerNotice notice) {
     return new RoutedChannels(configuration, request.notice().runbook(), notice.target())
-        .post(
-            (channel, language) ->
-                new TellNotice(api, channel, language)
-                    .postOnce(request, message(notice, language)));
+        .post((channel, language) ->
+            new TellNotice(api, channel, language).postOnce(request, message(notice, language)));
   }
 
   private SlackMessage message(OwnerNotice notice, Locale language) {

@@ -50,11 +50,10 @@ record PagedNotices(
                 service.get(),
                 texts
                     .link(delivery)
-                    .map(
-                        link ->
-                            ShortText.of(summary, Math.max(100, LONGEST - 1 - link.length()))
-                                + " "
-                                + link)
+                    .map(link ->
+                        ShortText.of(summary, Math.max(100, LONGEST - 1 - link.length()))
+                            + " "
+                            + link)
                     .orElse(summary),
                 urgency(delivery.view()));
         deliveries.repeatable(
@@ -102,10 +101,9 @@ record PagedNotices(
   private static List<String> rounds(IncidentDelivery delivery) {
     IncidentNotice notice = delivery.notice();
     return IntStream.rangeClosed(1, notice.round())
-        .mapToObj(
-            round ->
-                IncidentNotice.callKey(
-                    delivery.view().id(), notice.subject(), round, PagingMethod.PAGER))
+        .mapToObj(round ->
+            IncidentNotice.callKey(
+                delivery.view().id(), notice.subject(), round, PagingMethod.PAGER))
         .toList();
   }
 

@@ -68,9 +68,8 @@ record PersonalNotices(Addressees people, HandlerList handlers, NoticeTexts text
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       members.stream()
           .limit(MOST_CALLS)
-          .map(
-              member ->
-                  CompletableFuture.runAsync(() -> ring(delivery, member, deliveries), threads))
+          .map(member ->
+              CompletableFuture.runAsync(() -> ring(delivery, member, deliveries), threads))
           .toList()
           .forEach(CompletableFuture::join);
     }

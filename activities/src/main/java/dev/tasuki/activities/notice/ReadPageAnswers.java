@@ -91,9 +91,8 @@ public record ReadPageAnswers(
       try {
         PagerDutyIncidents pager = new PagerDutyIncidents(systems.client(system));
         IntStream.rangeClosed(Math.max(1, call.round() - LAST_ROUNDS + 1), call.round())
-            .mapToObj(
-                round ->
-                    IncidentNotice.callKey(asked.incident(), call.id(), round, PagingMethod.PAGER))
+            .mapToObj(round ->
+                IncidentNotice.callKey(asked.incident(), call.id(), round, PagingMethod.PAGER))
             .forEach(key -> users.addAll(pager.answered(key, call.since().minus(SKEW))));
       } catch (SystemFailure | RunbookException e) {
         unread.put(system.name(), e);

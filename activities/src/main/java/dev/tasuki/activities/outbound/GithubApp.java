@@ -66,11 +66,10 @@ final class GithubApp {
         .request("GET", "/repos/" + repository + "/installation")
         .header("Authorization", login)
         .find()
-        .orElseThrow(
-            () ->
-                HttpFailures.refused(
-                    RunbookError.TARGET_DENIED,
-                    Text.of("github-app.not-installed", client.name(), repository)))
+        .orElseThrow(() ->
+            HttpFailures.refused(
+                RunbookError.TARGET_DENIED,
+                Text.of("github-app.not-installed", client.name(), repository)))
         .id("/id");
   }
 

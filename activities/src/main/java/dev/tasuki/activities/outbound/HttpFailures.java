@@ -110,9 +110,8 @@ final class HttpFailures {
         .filter(value -> value.matches("\\d{1,18}"))
         .map(Long::valueOf)
         .findFirst()
-        .or(
-            () ->
-                Optional.ofNullable(headers.getInstant("Retry-After")).map(Instant::getEpochSecond))
+        .or(() ->
+            Optional.ofNullable(headers.getInstant("Retry-After")).map(Instant::getEpochSecond))
         .map(number -> number > 1_000_000_000 ? number - now.getEpochSecond() : number)
         .map(seconds -> Duration.ofSeconds(Math.clamp(seconds, 1, LONGEST_WAIT_SECONDS)));
   }

@@ -142,25 +142,21 @@ public final class OutboundHttp {
               new Proxy(
                   Proxy.Type.HTTP,
                   InetSocketAddress.createUnresolved(ownProxy.get().host(), ownProxy.get().port())))
-          .proxyAuthenticator(
-              (_, challenge) -> {
-                if (isPreemptive(challenge)) {
-                  return challenge.request();
-                }
-                throw ProxyRefusal.ofOwnProxy();
-              });
+          .proxyAuthenticator((_, challenge) -> {
+            if (isPreemptive(challenge)) {
+              return challenge.request();
+            }
+            throw ProxyRefusal.ofOwnProxy();
+          });
     }
     Outbound outbound = guard.outbound();
     if (!url.isHttps()) {
       // Without a tunnel, a challenge would be answered by a second request.
       outbound
           .proxyAuthorization()
-          .ifPresent(
-              login ->
-                  builder.addInterceptor(
-                      chain ->
-                          chain.proceed(
-                              chain.request().newBuilder().header(LOGIN, login).build())));
+          .ifPresent(login ->
+              builder.addInterceptor(chain ->
+                  chain.proceed(chain.request().newBuilder().header(LOGIN, login).build())));
     }
     // The installation's own proxy may be a sidecar, so the guard does not judge its address.
     return builder
@@ -199,17 +195,16 @@ public final class OutboundHttp {
         clientFor(request.url())
             .callTimeout(limit)
             // OkHttp may try a host's other addresses, but only until the request has left.
-            .addNetworkInterceptor(
-                chain -> {
-                  if (left.getAndSet(true)) {
-                    throw new ProtocolException("unanswered");
-                  }
-                  Response response = chain.proceed(chain.request());
-                  headers.set(response.headers());
-                  // Prevent OkHttp from automatically retrying a 408 or 503 that specifies no
-                  // delay.
-                  return response.newBuilder().header("Retry-After", "1").build();
-                })
+            .addNetworkInterceptor(chain -> {
+              if (left.getAndSet(true)) {
+                throw new ProtocolException("unanswered");
+              }
+              Response response = chain.proceed(chain.request());
+              headers.set(response.headers());
+              // Prevent OkHttp from automatically retrying a 408 or 503 that specifies no
+              // delay.
+              return response.newBuilder().header("Retry-After", "1").build();
+            })
             .build()
             .newCall(
                 request

@@ -149,10 +149,9 @@ public final class SystemClient {
 
   private HttpUrl address(String key) {
     return Optional.ofNullable(HttpUrl.parse(system.required(key)))
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.CONFIGURATION_INVALID, Text.of("address.unusable", key, name())));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.CONFIGURATION_INVALID, Text.of("address.unusable", key, name())));
   }
 
   /** The header's value that its {@code token} makes. */

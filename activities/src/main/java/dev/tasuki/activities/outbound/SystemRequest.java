@@ -80,11 +80,10 @@ public final class SystemRequest {
     body =
         new TreeMap<>(fields)
             .entrySet().stream()
-                .map(
-                    field ->
-                        URLEncoder.encode(field.getKey(), UTF_8)
-                            + "="
-                            + URLEncoder.encode(field.getValue(), UTF_8))
+                .map(field ->
+                    URLEncoder.encode(field.getKey(), UTF_8)
+                        + "="
+                        + URLEncoder.encode(field.getValue(), UTF_8))
                 .collect(Collectors.joining("&"))
                 .getBytes(UTF_8);
     return header("Content-Type", "application/x-www-form-urlencoded");
@@ -112,19 +111,18 @@ public final class SystemRequest {
    * @throws SystemFailure unless the answer is 2xx, and JSON or empty
    */
   public SystemAnswer read() {
-    return client.inTurn(
-        () -> {
-          HttpUrl to = url.build();
-          for (int hops = 0; ; hops++) {
-            Request request = built(to);
-            OutboundHttp.Received received = send(request);
-            Optional<HttpUrl> next = redirect(to, received);
-            if (next.isEmpty() || hops == REDIRECTS) {
-              return answer(request, received, false);
-            }
-            to = next.get();
-          }
-        });
+    return client.inTurn(() -> {
+      HttpUrl to = url.build();
+      for (int hops = 0; ; hops++) {
+        Request request = built(to);
+        OutboundHttp.Received received = send(request);
+        Optional<HttpUrl> next = redirect(to, received);
+        if (next.isEmpty() || hops == REDIRECTS) {
+          return answer(request, received, false);
+        }
+        to = next.get();
+      }
+    });
   }
 
   /** Like {@link #read}, but returns empty if the resource is not found. */
@@ -235,19 +233,18 @@ public final class SystemRequest {
   }
 
   private <T> T change(Attempt attempt, Function<Request, T> sending) {
-    return client.inTurn(
-        () -> {
-          Request request = built(url.build(), Optional.of(attempt));
-          attempt.fence();
-          try {
-            return sending.apply(request);
-          } catch (SystemFailure e) {
-            if (!(e.how() instanceof TargetFailure.Unanswered)) {
-              AuditIds.refused();
-            }
-            throw e;
-          }
-        });
+    return client.inTurn(() -> {
+      Request request = built(url.build(), Optional.of(attempt));
+      attempt.fence();
+      try {
+        return sending.apply(request);
+      } catch (SystemFailure e) {
+        if (!(e.how() instanceof TargetFailure.Unanswered)) {
+          AuditIds.refused();
+        }
+        throw e;
+      }
+    });
   }
 
   private Request built(HttpUrl to) {

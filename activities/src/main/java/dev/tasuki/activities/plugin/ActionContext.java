@@ -172,10 +172,9 @@ final class ActionContext implements Context {
   @Override
   public Json before() {
     return Json.of(
-        before.orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.TARGET_INVALID, Text.of("plugin-code.no-facts", action.name()))));
+        before.orElseThrow(() ->
+            new RunbookException(
+                RunbookError.TARGET_INVALID, Text.of("plugin-code.no-facts", action.name()))));
   }
 
   @Override

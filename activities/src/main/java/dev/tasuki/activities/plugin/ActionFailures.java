@@ -88,10 +88,9 @@ final class ActionFailures {
         mask.line(
             causes.stream()
                 .filter(cause -> !(cause instanceof InvocationTargetException))
-                .map(
-                    cause ->
-                        cause.getClass().getSimpleName()
-                            + (cause.getMessage() == null ? "" : ": " + cause.getMessage()))
+                .map(cause ->
+                    cause.getClass().getSimpleName()
+                        + (cause.getMessage() == null ? "" : ": " + cause.getMessage()))
                 .distinct()
                 .collect(Collectors.joining("; "))));
   }

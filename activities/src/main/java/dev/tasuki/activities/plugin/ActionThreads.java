@@ -50,11 +50,10 @@ final class ActionThreads {
     Map<String, String> logFields = Objects.requireNonNullElse(MDC.getCopyOfContextMap(), Map.of());
     Supplier<T> reporting = AlterationLog.sharedWith(code);
     FutureTask<T> task =
-        new FutureTask<>(
-            () -> {
-              MDC.setContextMap(logFields);
-              return reporting.get();
-            });
+        new FutureTask<>(() -> {
+          MDC.setContextMap(logFields);
+          return reporting.get();
+        });
     Thread thread = Thread.ofPlatform().daemon().name("action " + action).unstarted(task);
     thread.setContextClassLoader(loader);
     starter.accept(thread);

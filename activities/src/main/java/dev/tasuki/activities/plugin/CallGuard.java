@@ -134,11 +134,10 @@ final class CallGuard implements Attempt {
   private void stopOnFailure(Runnable step) {
     try {
       var _ =
-          serve(
-              () -> {
-                step.run();
-                return true;
-              });
+          serve(() -> {
+            step.run();
+            return true;
+          });
     } catch (RuntimeException e) {
       stop.compareAndSet(null, e);
       throw e;

@@ -49,10 +49,9 @@ record ChangeNote(
     return call.hint()
         .map(hint -> hint.get(KEY))
         .map(note -> Json.convert(note, ChangeNote.class))
-        .filter(
-            note ->
-                call.made(note.token)
-                    || (repeat == Repeat.SAFE && note.input.equals(Json.digest(call.input()))));
+        .filter(note ->
+            call.made(note.token)
+                || (repeat == Repeat.SAFE && note.input.equals(Json.digest(call.input()))));
   }
 
   /** Other settings may point to another system, which knows nothing of the lost attempt. */

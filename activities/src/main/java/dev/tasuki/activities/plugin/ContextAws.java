@@ -46,9 +46,8 @@ record ContextAws(
 
   @Override
   public Json readAll(String service, String operation, Map<String, ?> parameters, int limit) {
-    return guard.serve(
-        () ->
-            Json.of(calls.readAll(guard, reading(service, operation, parameters), limit).fields()));
+    return guard.serve(() ->
+        Json.of(calls.readAll(guard, reading(service, operation, parameters), limit).fields()));
   }
 
   @Override
@@ -76,18 +75,15 @@ record ContextAws(
   public Context.AwsCredentials credentials() {
     List<String> iam =
         action.permissions().stream()
-            .flatMap(
-                permission ->
-                    permission instanceof Permission.Iam(String name)
-                        ? Stream.of(name)
-                        : Stream.empty())
+            .flatMap(permission ->
+                permission instanceof Permission.Iam(String name)
+                    ? Stream.of(name)
+                    : Stream.empty())
             .toList();
     AwsSession session =
-        guard.serve(
-            () ->
-                calls.session(
-                    guard,
-                    new AwsSession.Wanted(action.name(), otherRegion, iam, guard.applies())));
+        guard.serve(() ->
+            calls.session(
+                guard, new AwsSession.Wanted(action.name(), otherRegion, iam, guard.applies())));
     mask.add(List.of(session.secretAccessKey(), session.sessionToken().orElse("")));
     return session;
   }
@@ -120,9 +116,8 @@ record ContextAws(
     Map<String, Object> plain = new TreeMap<>();
     Json.of(parameters)
         .asMap()
-        .forEach(
-            (name, value) ->
-                Optional.ofNullable(value.value()).ifPresent(present -> plain.put(name, present)));
+        .forEach((name, value) ->
+            Optional.ofNullable(value.value()).ifPresent(present -> plain.put(name, present)));
     return AwsCall.of(service, operation, plain)
         .inRegion(otherRegion)
         .within(action.timing().request());

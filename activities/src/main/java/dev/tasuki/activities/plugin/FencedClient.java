@@ -71,11 +71,10 @@ final class FencedClient extends ForwardingClient {
       return reader.get().sendAsync(request, body);
     }
     HttpRequest.Builder ready =
-        guard.serve(
-            () ->
-                cluster
-                    .map(login -> login.authorized(request))
-                    .orElseGet(() -> HttpRequest.newBuilder(request, (_, _) -> true)));
+        guard.serve(() ->
+            cluster
+                .map(login -> login.authorized(request))
+                .orElseGet(() -> HttpRequest.newBuilder(request, (_, _) -> true)));
     Runnable rejected = changes ? fence(ready) : () -> {};
     CompletableFuture<HttpResponse<T>> exchange =
         client.sendAsync(ready.build(), BodyHandlers.limiting(body, MOST_BYTES));

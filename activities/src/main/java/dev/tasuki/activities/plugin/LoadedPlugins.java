@@ -104,10 +104,9 @@ public final class LoadedPlugins implements AutoCloseable {
   /** Returns why an action that a jar or tasuki.yml declares has no handler. */
   public Optional<Text> whyUnusable(String action) {
     return Optional.ofNullable(failures.get(action))
-        .or(
-            () ->
-                own.whyUnusable(action)
-                    .map(problem -> Text.of("plugin-code.unusable", action, problem.text())));
+        .or(() ->
+            own.whyUnusable(action)
+                .map(problem -> Text.of("plugin-code.unusable", action, problem.text())));
   }
 
   @Override

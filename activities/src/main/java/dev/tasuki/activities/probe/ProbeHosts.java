@@ -25,9 +25,8 @@ public record ProbeHosts(ProbeSettings settings, AddressGuard guard) {
         .filter(entry -> entry.has(host, (int) port))
         .findFirst()
         .map(entry -> new Probed(host, (int) port, entry, guard))
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.ADDRESS_REFUSED, Text.of("probe.not-allowed", host + ":" + port)));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.ADDRESS_REFUSED, Text.of("probe.not-allowed", host + ":" + port)));
   }
 }

@@ -90,17 +90,16 @@ final class ClosedApprovalRequest {
       lines.add(Text.of("chat.run.result", RunMessage.now(view, language)).in(language));
     }
     answers(view, key)
-        .forEach(
-            answer ->
-                lines.add(
-                    Text.of(
-                                "chat.closed.by." + answer.what(),
-                                SlackText.line(answer.person(), 100),
-                                SlackText.date(answer.at()))
-                            .in(language)
-                        + (answer.reason().isEmpty()
-                            ? ""
-                            : ": " + SlackText.line(answer.reason(), LONGEST))));
+        .forEach(answer ->
+            lines.add(
+                Text.of(
+                            "chat.closed.by." + answer.what(),
+                            SlackText.line(answer.person(), 100),
+                            SlackText.date(answer.at()))
+                        .in(language)
+                    + (answer.reason().isEmpty()
+                        ? ""
+                        : ": " + SlackText.line(answer.reason(), LONGEST))));
     return String.join("\n", lines);
   }
 
@@ -124,9 +123,8 @@ final class ClosedApprovalRequest {
         view.open().approvals().stream()
                 .anyMatch(q -> q.gate().equals(key.gate()) && q.revision() > key.revision())
             || view.answers().stream()
-                .anyMatch(
-                    a ->
-                        a.atGate() && a.path().equals(key.gate()) && a.revision() > key.revision());
+                .anyMatch(a ->
+                    a.atGate() && a.path().equals(key.gate()) && a.revision() > key.revision());
     if (askedAgain) {
       return "asked-again";
     }

@@ -86,11 +86,10 @@ public final class IncidentPosts {
   private List<String> outside(String channel, List<String> users) {
     List<String> outside = new ArrayList<>();
     if (!users.isEmpty() && !channel.equals(usual)) {
-      IncidentChannel.dispensable(
-          () -> {
-            List<String> inside = new SlackChannels(slack).members(channel);
-            users.stream().filter(user -> !inside.contains(user)).forEach(outside::add);
-          });
+      IncidentChannel.dispensable(() -> {
+        List<String> inside = new SlackChannels(slack).members(channel);
+        users.stream().filter(user -> !inside.contains(user)).forEach(outside::add);
+      });
     }
     return outside;
   }

@@ -85,10 +85,9 @@ public final class OpenChannelHandler implements PreparingHandler<Input, Output>
     return channels
         .create(input.name(), input.restricted())
         .or(() -> find(input))
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.TARGET_DENIED, Text.of("channel.archived", input.name())));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.TARGET_DENIED, Text.of("channel.archived", input.name())));
   }
 
   /**

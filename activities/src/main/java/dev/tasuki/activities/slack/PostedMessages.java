@@ -63,11 +63,10 @@ final class PostedMessages {
     this.language = language;
     announcement
         .messages()
-        .forEach(
-            (key, text) ->
-                Posted.parse(text)
-                    .filter(one -> one.channel().equals(channel))
-                    .ifPresent(one -> places.put(key, one)));
+        .forEach((key, text) ->
+            Posted.parse(text)
+                .filter(one -> one.channel().equals(channel))
+                .ifPresent(one -> places.put(key, one)));
   }
 
   boolean has(String key) {

@@ -46,11 +46,10 @@ public record SendNotificationHandler(PostMessageHandler posting, Addressees peo
                   .orElseGet(() -> SlackText.line(member.name(), 24)));
     }
     List<Block> blocks = new ArrayList<>();
-    readers.forEach(
-        (text, mentions) -> {
-          blocks.add(Block.Section.of(String.join(" ", mentions)));
-          blocks.add(Block.Section.of(SlackText.lines(text, Block.Section.LONGEST)));
-        });
+    readers.forEach((text, mentions) -> {
+      blocks.add(Block.Section.of(String.join(" ", mentions)));
+      blocks.add(Block.Section.of(SlackText.lines(text, Block.Section.LONGEST)));
+    });
     String preview =
         SlackText.lines(String.join("\n", readers.keySet()), SlackMessage.LONGEST_TEXT);
     return posting.prepare(input.channel(), SlackMessage.of(preview, blocks), attempt);

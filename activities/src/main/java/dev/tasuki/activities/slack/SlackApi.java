@@ -108,13 +108,12 @@ public final class SlackApi implements AutoCloseable {
   private static OkHttpClient once(OkHttpClient.Builder builder) {
     return builder
         .retryOnConnectionFailure(false)
-        .addNetworkInterceptor(
-            chain -> {
-              Response answer = chain.proceed(chain.request());
-              return answer.code() == UNAVAILABLE
-                  ? answer.newBuilder().removeHeader("Retry-After").build()
-                  : answer;
-            })
+        .addNetworkInterceptor(chain -> {
+          Response answer = chain.proceed(chain.request());
+          return answer.code() == UNAVAILABLE
+              ? answer.newBuilder().removeHeader("Retry-After").build()
+              : answer;
+        })
         .build();
   }
 

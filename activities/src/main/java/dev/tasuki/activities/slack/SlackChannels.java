@@ -46,16 +46,15 @@ record SlackChannels(SlackApi api) {
                   api.call(
                       "users.conversations",
                       m ->
-                          m.usersConversations(
-                              request ->
-                                  request
-                                      .types(
-                                          List.of(
-                                              ConversationType.PUBLIC_CHANNEL,
-                                              ConversationType.PRIVATE_CHANNEL))
-                                      .excludeArchived(true)
-                                      .limit(PAGE)
-                                      .cursor(cursor)));
+                          m.usersConversations(request ->
+                              request
+                                  .types(
+                                      List.of(
+                                          ConversationType.PUBLIC_CHANNEL,
+                                          ConversationType.PRIVATE_CHANNEL))
+                                  .excludeArchived(true)
+                                  .limit(PAGE)
+                                  .cursor(cursor)));
               return Map.entry(page.getChannels(), SlackApi.nextOf(page.getResponseMetadata()));
             })
         .stream()
@@ -64,16 +63,15 @@ record SlackChannels(SlackApi api) {
   }
 
   List<String> members(String channel) {
-    return pages(
-        cursor -> {
-          var page =
-              api.call(
-                  "conversations.members",
-                  m ->
-                      m.conversationsMembers(
-                          request -> request.channel(channel).limit(PAGE).cursor(cursor)));
-          return Map.entry(page.getMembers(), SlackApi.nextOf(page.getResponseMetadata()));
-        });
+    return pages(cursor -> {
+      var page =
+          api.call(
+              "conversations.members",
+              m ->
+                  m.conversationsMembers(
+                      request -> request.channel(channel).limit(PAGE).cursor(cursor)));
+      return Map.entry(page.getMembers(), SlackApi.nextOf(page.getResponseMetadata()));
+    });
   }
 
   /** Invites those who can be invited; {@link #members} tells who they were. */

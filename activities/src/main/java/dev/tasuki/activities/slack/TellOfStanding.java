@@ -96,13 +96,12 @@ public record TellOfStanding(
     MessageMetadata mark =
         new MessageMetadata("standing:" + notice.request().id(), runbook, notice.key());
     return new RoutedChannels(configuration, runbook, target)
-        .post(
-            (channel, language) -> {
-              SlackApi.Place place = new SlackApi.Place(channel, Optional.empty(), false);
-              return api.find(place, mark::isOn, notice.at().minus(SKEW))
-                  .map(Message::getTs)
-                  .orElseGet(() -> api.post(place, message(notice, language), mark));
-            });
+        .post((channel, language) -> {
+          SlackApi.Place place = new SlackApi.Place(channel, Optional.empty(), false);
+          return api.find(place, mark::isOn, notice.at().minus(SKEW))
+              .map(Message::getTs)
+              .orElseGet(() -> api.post(place, message(notice, language), mark));
+        });
   }
 
   private SlackMessage message(StandingNotice notice, Locale language) {
@@ -110,16 +109,13 @@ public record TellOfStanding(
     List<Block.Button> buttons = new ArrayList<>();
     notice
         .run()
-        .ifPresent(
-            run -> {
-              buttons.add(
-                  Block.Button.of(Text.of("chat.button.stop").in(language), RunButtons.STOP, run));
-              buttons.add(
-                  Block.Button.of(
-                      Text.of("standing.button.revoke").in(language),
-                      RunButtons.REVOKE_STANDING,
-                      id));
-            });
+        .ifPresent(run -> {
+          buttons.add(
+              Block.Button.of(Text.of("chat.button.stop").in(language), RunButtons.STOP, run));
+          buttons.add(
+              Block.Button.of(
+                  Text.of("standing.button.revoke").in(language), RunButtons.REVOKE_STANDING, id));
+        });
     buttons.add(
         Block.Button.of(
             Text.of("standing.button.show").in(language), RunButtons.SHOW_STANDING, id));

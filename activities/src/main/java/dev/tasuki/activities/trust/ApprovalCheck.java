@@ -379,11 +379,9 @@ final class ApprovalCheck {
     return named.isPlace()
         ? places
             .apply(named.name())
-            .orElseThrow(
-                () ->
-                    new RunbookException(
-                        RunbookError.TARGET_UNCONFIGURED,
-                        Text.of("target.unconfigured", named.name())))
+            .orElseThrow(() ->
+                new RunbookException(
+                    RunbookError.TARGET_UNCONFIGURED, Text.of("target.unconfigured", named.name())))
         : Target.none();
   }
 

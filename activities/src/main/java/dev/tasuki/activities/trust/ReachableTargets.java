@@ -111,11 +111,10 @@ public final class ReachableTargets implements Trust.TargetRule {
             ? Optional.ofNullable(configuration.clusters().get(name))
                 .map(ClusterSettings::environment)
             : Optional.ofNullable(configuration.accounts().get(name)).map(Account::environment);
-    return known.orElseThrow(
-        () ->
-            new RunbookException(
-                RunbookError.TARGET_UNCONFIGURED,
-                cluster ? Text.of("cluster.unknown", name) : Text.of("account.unknown", name)));
+    return known.orElseThrow(() ->
+        new RunbookException(
+            RunbookError.TARGET_UNCONFIGURED,
+            cluster ? Text.of("cluster.unknown", name) : Text.of("account.unknown", name)));
   }
 
   private void checkIntegration(String integration, String name, Function<Target, String> place) {

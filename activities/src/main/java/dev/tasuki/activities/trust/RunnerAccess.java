@@ -99,12 +99,11 @@ public final class RunnerAccess {
   private void checkAsConfigured(Target target) {
     boolean same =
         Stream.concat(new TargetLookup(configuration).all().stream(), Stream.of(Target.none()))
-            .anyMatch(
-                own ->
-                    own.name().equals(target.name())
-                        && own.kind().equals(target.kind())
-                        && own.account().equals(target.account())
-                        && own.region().equals(target.region()));
+            .anyMatch(own ->
+                own.name().equals(target.name())
+                    && own.kind().equals(target.kind())
+                    && own.account().equals(target.account())
+                    && own.region().equals(target.region()));
     if (!same) {
       throw new RunbookException(
           RunbookError.NOT_ALLOWED, Text.of("runner.target.differs", target.name()));

@@ -95,10 +95,9 @@ public final class StandingCheck {
   private List<StandingApproval> candidates(RunReference root, StartRecord start) {
     List<StandingApproval> own =
         watch.board().approvals().reversed().stream()
-            .filter(
-                it ->
-                    it.terms().runbook().equals(root.runbook())
-                        && it.terms().target().equals(start.target().name()))
+            .filter(it ->
+                it.terms().runbook().equals(root.runbook())
+                    && it.terms().target().equals(start.target().name()))
             .toList();
     List<StandingApproval> used =
         own.stream().filter(it -> it.useBy(key(root)).isPresent()).toList();
@@ -241,10 +240,9 @@ public final class StandingCheck {
   private synchronized Seen current(String id, Predicate<StandingApproval> suffices) {
     Instant now = watch.clock().instant();
     seen.values()
-        .removeIf(
-            it ->
-                Duration.between(it.at, now).abs().compareTo(FRESH) >= 0
-                    || it.approval.whyOver(now).isPresent());
+        .removeIf(it ->
+            Duration.between(it.at, now).abs().compareTo(FRESH) >= 0
+                || it.approval.whyOver(now).isPresent());
     Seen known = seen.get(id);
     if (known == null || !suffices.test(known.approval)) {
       seen.remove(id);

@@ -136,11 +136,10 @@ public final class Trust implements Credentials {
             Stream.of(Outline.of(runbook.definition())),
             runbook.guards().values().stream().map(Outline::of))
         .flatMap(outline -> outline.placedSteps().stream())
-        .flatMap(
-            placed ->
-                placed.step() instanceof Step.Action action
-                    ? WrittenScript.of(action.action(), action.with()).stream()
-                    : Stream.empty())
+        .flatMap(placed ->
+            placed.step() instanceof Step.Action action
+                ? WrittenScript.of(action.action(), action.with()).stream()
+                : Stream.empty())
         .flatMap(code -> Stream.concat(Stream.of(code.script()), code.probe().stream()))
         .filter(text -> Json.digestOfText(text).equals(digest))
         .findFirst()

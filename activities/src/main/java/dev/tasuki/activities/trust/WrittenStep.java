@@ -70,11 +70,10 @@ record WrittenStep(Optional<Risk> risk, boolean aside) {
     boolean inGuard =
         runbook.guards().values().stream()
             .flatMap(guard -> Outline.of(guard).placedSteps().stream())
-            .anyMatch(
-                placed ->
-                    placed.step() instanceof Step.Action own
-                        && own.action().equals(action)
-                        && WrittenInputs.firstMismatch(own, call.input(), changed).isEmpty());
+            .anyMatch(placed ->
+                placed.step() instanceof Step.Action own
+                    && own.action().equals(action)
+                    && WrittenInputs.firstMismatch(own, call.input(), changed).isEmpty());
     if (!inGuard) {
       var _ = of(runbook, call, action, changed);
     }
@@ -103,15 +102,13 @@ record WrittenStep(Optional<Risk> risk, boolean aside) {
     String origin = path.get(path.size() - 2);
     return placedSteps.stream()
         .filter(placed -> placed.step().name().equals(origin))
-        .flatMap(
-            placed ->
-                placed.step() instanceof Step.Action own && own.undo().isEmpty()
-                    ? Stream.of(own)
-                    : Stream.empty())
-        .filter(
-            own ->
-                runbook.facts(own.action(), own.with()).inverse() instanceof Inverse.ByAction by
-                    && by.action().equals(action))
+        .flatMap(placed ->
+            placed.step() instanceof Step.Action own && own.undo().isEmpty()
+                ? Stream.of(own)
+                : Stream.empty())
+        .filter(own ->
+            runbook.facts(own.action(), own.with()).inverse() instanceof Inverse.ByAction by
+                && by.action().equals(action))
         .toList();
   }
 }

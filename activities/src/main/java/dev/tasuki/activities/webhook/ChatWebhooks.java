@@ -65,10 +65,9 @@ public final class ChatWebhooks {
    */
   public static HttpUrl address(SystemClient client) {
     return Optional.ofNullable(HttpUrl.parse(client.secret("webhook").strip()))
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.SECRET_UNRESOLVED, Text.of("webhook.no-address", client.name())));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.SECRET_UNRESOLVED, Text.of("webhook.no-address", client.name())));
   }
 
   /**

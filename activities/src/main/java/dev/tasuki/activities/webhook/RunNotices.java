@@ -42,14 +42,13 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
     AskedNotice asked = new AskedNotice(view, language, zone);
     List<WebhookNotice> due = new ArrayList<>();
     view.leftOpen()
-        .ifPresent(
-            warning ->
-                due.add(
-                    notice(
-                        announcement,
-                        "left-open",
-                        "notices.webhook.left-open",
-                        List.of(StepTitles.of(view).in(warning).in(language)))));
+        .ifPresent(warning ->
+            due.add(
+                notice(
+                    announcement,
+                    "left-open",
+                    "notices.webhook.left-open",
+                    List.of(StepTitles.of(view).in(warning).in(language)))));
     for (OpenApproval request : view.open().approvals()) {
       due.add(
           notice(

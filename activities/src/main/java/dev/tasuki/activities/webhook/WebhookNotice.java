@@ -46,10 +46,8 @@ public record WebhookNotice(String key, String title, List<String> lines, Option
                     .toList(),
             "actions",
                 link.stream()
-                    .map(
-                        it ->
-                            Map.of(
-                                "type", "Action.OpenUrl", "title", it.label(), "url", it.address()))
+                    .map(it ->
+                        Map.of("type", "Action.OpenUrl", "title", it.label(), "url", it.address()))
                     .toList());
     return Map.of(
         "type",
@@ -71,13 +69,11 @@ public record WebhookNotice(String key, String title, List<String> lines, Option
     List<Map<String, Object>> widgets = new ArrayList<>();
     widgets.add(paragraph("<b>" + html(title) + "</b>"));
     lines.forEach(line -> widgets.add(paragraph(html(line))));
-    link.ifPresent(
-        it -> {
-          Map<String, Object> button =
-              Map.of(
-                  "text", it.label(), "onClick", Map.of("openLink", Map.of("url", it.address())));
-          widgets.add(Map.of("buttonList", Map.of("buttons", List.of(button))));
-        });
+    link.ifPresent(it -> {
+      Map<String, Object> button =
+          Map.of("text", it.label(), "onClick", Map.of("openLink", Map.of("url", it.address())));
+      widgets.add(Map.of("buttonList", Map.of("buttons", List.of(button))));
+    });
     return Map.of(
         "fallbackText", title.replace('<', '‹'),
         "cardsV2",

@@ -59,13 +59,12 @@ final class TeamNamespace {
   Optional<Description> describe() {
     var request = DescribeNamespaceRequest.newBuilder().setNamespace(place.namespace());
     return unless(Status.Code.PERMISSION_DENIED, () -> service().describeNamespace(request.build()))
-        .map(
-            it ->
-                new Description(
-                    it.getNamespaceInfo().getId(),
-                    it.getFailoverVersion(),
-                    Duration.ofSeconds(
-                        it.getConfig().getWorkflowExecutionRetentionTtl().getSeconds())));
+        .map(it ->
+            new Description(
+                it.getNamespaceInfo().getId(),
+                it.getFailoverVersion(),
+                Duration.ofSeconds(
+                    it.getConfig().getWorkflowExecutionRetentionTtl().getSeconds())));
   }
 
   /** Empty if a worker is known to poll the task queue. */

@@ -62,10 +62,9 @@ record WorkflowReservation(
         .flatMap(Execution::reservation)
         .map(WorkflowReservation::read)
         .filter(it -> it.prefix.equals(prefix(call)))
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.RUN_UNPROVEN, Text.of("execution.not-reserved", call.step())));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.RUN_UNPROVEN, Text.of("execution.not-reserved", call.step())));
   }
 
   static WorkflowReservation read(Execution.Reserved reserved) {
@@ -100,15 +99,13 @@ record WorkflowReservation(
   Optional<WorkflowReservation> recognise(WorkflowExecution execution, TeamNamespace in) {
     return in.startOf(execution)
         .map(WorkflowExecutionStartedEventAttributes::getFirstExecutionRunId)
-        .filter(
-            first ->
-                firstRunId.isPresent()
-                    ? firstRunId.get().equals(first)
-                    : isMarked(execution.toBuilder().setRunId(first).build(), in))
-        .map(
-            first ->
-                new WorkflowReservation(
-                    prefix, number, route, mark, at, namespace, Optional.of(first)));
+        .filter(first ->
+            firstRunId.isPresent()
+                ? firstRunId.get().equals(first)
+                : isMarked(execution.toBuilder().setRunId(first).build(), in))
+        .map(first ->
+            new WorkflowReservation(
+                prefix, number, route, mark, at, namespace, Optional.of(first)));
   }
 
   private boolean isMarked(WorkflowExecution first, TeamNamespace in) {
@@ -138,9 +135,7 @@ record WorkflowReservation(
     return Stream.of(before.retention(), after.retention())
         .filter(retention -> age.compareTo(retention) >= 0)
         .findFirst()
-        .map(
-            retention ->
-                Text.of(
-                    "workflow.past-retention", route.namespace(), DurationText.write(retention)));
+        .map(retention ->
+            Text.of("workflow.past-retention", route.namespace(), DurationText.write(retention)));
   }
 }

@@ -67,12 +67,11 @@ final class WorkflowWatch {
       pause = Duration.ofMillis(Math.min(2 * pause.toMillis(), LONGEST_PAUSE.toMillis()));
       end = end();
     }
-    return end.orElseGet(
-        () ->
-            new ExecutionReport.Running(
-                time.isZero() ? BETWEEN_POLLS : Duration.ZERO,
-                Optional.of(reservation.write(workflow.webUi())),
-                line.flatMap(_ -> line())));
+    return end.orElseGet(() ->
+        new ExecutionReport.Running(
+            time.isZero() ? BETWEEN_POLLS : Duration.ZERO,
+            Optional.of(reservation.write(workflow.webUi())),
+            line.flatMap(_ -> line())));
   }
 
   private Optional<Text> line() {

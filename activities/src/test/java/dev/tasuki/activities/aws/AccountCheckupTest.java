@@ -45,13 +45,15 @@ class AccountCheckupTest {
     String answer =
         status == 200
             ? """
-                        <GetCallerIdentityResponse xmlns="https://sts.amazonaws.com/doc/2011-06-15/">
-                        <GetCallerIdentityResult><Arn>arn:aws:iam::%s:user/tasuki</Arn>
-                        <Account>%s</Account></GetCallerIdentityResult></GetCallerIdentityResponse>"""
+            <GetCallerIdentityResponse xmlns="https://sts.amazonaws.com/doc/2011-06-15/">
+            <GetCallerIdentityResult><Arn>arn:aws:iam::%s:user/tasuki</Arn>
+            <Account>%s</Account></GetCallerIdentityResult></GetCallerIdentityResponse>\
+            """
                 .formatted(account, account)
             : """
-                        <ErrorResponse><Error><Code>InvalidClientTokenId</Code>
-                        <Message>The security token is invalid</Message></Error></ErrorResponse>""";
+            <ErrorResponse><Error><Code>InvalidClientTokenId</Code>
+            <Message>The security token is invalid</Message></Error></ErrorResponse>\
+            """;
     LoopbackServer.answer(exchange, status, "text/xml", answer);
   }
 

@@ -36,15 +36,14 @@ class AwsSendsOnceTest {
   }
 
   private static Throwable terminate(SdkCalls aws) {
-    return catchThrowable(
-        () ->
-            aws.change(
-                attempt(),
-                AwsCall.of(
-                        "autoscaling",
-                        "TerminateInstanceInAutoScalingGroup",
-                        Map.of("instanceId", "i-1", "shouldDecrementDesiredCapacity", false))
-                    .within(Duration.ofSeconds(3))));
+    return catchThrowable(() ->
+        aws.change(
+            attempt(),
+            AwsCall.of(
+                    "autoscaling",
+                    "TerminateInstanceInAutoScalingGroup",
+                    Map.of("instanceId", "i-1", "shouldDecrementDesiredCapacity", false))
+                .within(Duration.ofSeconds(3))));
   }
 
   private static Attempt attempt() {

@@ -44,15 +44,17 @@ class PresignedTokensTest {
     String answer =
         status == 200
             ? """
-                        <AssumeRoleResponse xmlns="https://sts.amazonaws.com/doc/2011-06-15/">
-                        <AssumeRoleResult><Credentials>
-                        <AccessKeyId>ASIAROLE</AccessKeyId><SecretAccessKey>role-secret</SecretAccessKey>
-                        <SessionToken>session</SessionToken><Expiration>%s</Expiration>
-                        </Credentials></AssumeRoleResult></AssumeRoleResponse>"""
+            <AssumeRoleResponse xmlns="https://sts.amazonaws.com/doc/2011-06-15/">
+            <AssumeRoleResult><Credentials>
+            <AccessKeyId>ASIAROLE</AccessKeyId><SecretAccessKey>role-secret</SecretAccessKey>
+            <SessionToken>session</SessionToken><Expiration>%s</Expiration>
+            </Credentials></AssumeRoleResult></AssumeRoleResponse>\
+            """
                 .formatted(sessionEnds)
             : """
-                        <ErrorResponse><Error><Code>AccessDenied</Code>
-                        <Message>may not assume it</Message></Error></ErrorResponse>""";
+            <ErrorResponse><Error><Code>AccessDenied</Code>
+            <Message>may not assume it</Message></Error></ErrorResponse>\
+            """;
     LoopbackServer.answer(exchange, status, "text/xml", answer);
   }
 

@@ -27,15 +27,14 @@ public final class QueuedAws implements AutoCloseable {
 
   /** Grants everything, with the account's name as the key id. */
   public static SdkCalls calls(String url) {
-    return new SdkCalls(
-        (_, call, _, _) -> {
-          String account = call.account().isEmpty() ? "shop" : call.account();
-          return new AwsGrant(
-              account,
-              call.region().isEmpty() ? "eu-west-1" : call.region(),
-              Optional.of(URI.create(url)),
-              AwsSessionCredentials.create(account, "secret", SESSION_TOKEN));
-        });
+    return new SdkCalls((_, call, _, _) -> {
+      String account = call.account().isEmpty() ? "shop" : call.account();
+      return new AwsGrant(
+          account,
+          call.region().isEmpty() ? "eu-west-1" : call.region(),
+          Optional.of(URI.create(url)),
+          AwsSessionCredentials.create(account, "secret", SESSION_TOKEN));
+    });
   }
 
   public SdkCalls calls() {

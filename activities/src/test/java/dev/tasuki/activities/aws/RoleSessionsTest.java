@@ -50,7 +50,8 @@ class RoleSessionsTest {
         """
         <AssumeRoleResponse><AssumeRoleResult><Credentials><AccessKeyId>key%d</AccessKeyId>
         <SecretAccessKey>s</SecretAccessKey><SessionToken>%s</SessionToken>
-        <Expiration>%s</Expiration></Credentials></AssumeRoleResult></AssumeRoleResponse>"""
+        <Expiration>%s</Expiration></Credentials></AssumeRoleResult></AssumeRoleResponse>\
+        """
             .formatted(assumed.incrementAndGet(), end, end));
   }
 

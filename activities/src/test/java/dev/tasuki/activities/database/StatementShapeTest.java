@@ -31,11 +31,10 @@ final class StatementShapeTest {
   void noValueOrCommentStays(String value) {
     String statement = "select * from t1 where a = " + value;
     assertThat(List.of(StatementShape.ofPostgres(statement), StatementShape.ofMysql(statement)))
-        .allSatisfy(
-            shape ->
-                assertThat(shape.text())
-                    .startsWith("select * from t1 where a =")
-                    .doesNotContain("hush", "4711"));
+        .allSatisfy(shape ->
+            assertThat(shape.text())
+                .startsWith("select * from t1 where a =")
+                .doesNotContain("hush", "4711"));
   }
 
   @ParameterizedTest

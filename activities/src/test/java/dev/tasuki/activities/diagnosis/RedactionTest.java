@@ -27,7 +27,8 @@ class RedactionTest {
         """
         {"containers":[{"name":"api","args":["--db-password","hunter1","--token=hunter2","sh -c 'run --secret hunter3'"],"env":[
           {"name":"DB_PASSWORD","value":"hunter4"},{"name":"DB_URL","value":"postgres://app:hunter5@db:5432/shop?x=hunter6"},
-          {"name":"OPAQUE","value":"Hunter7hunter"},{"name":"CACHE_HOST","value":"cache"}]}]}""";
+          {"name":"OPAQUE","value":"Hunter7hunter"},{"name":"CACHE_HOST","value":"cache"}]}]}\
+        """;
     String applied = Json.write("{\"spec\":" + spec + "}");
     ApiObject pod =
         of(
@@ -47,7 +48,8 @@ class RedactionTest {
     String json =
         """
         {"metadata":{"name":"shop"},"spec":{"source":{"helm":{"values":"hunter1"}}},"status":{
-          "operationState":{"message":"hunter2"},"history":[{"revision":"1.4.0","source":{"helm":{"values":"hunter3"}}}]}}""";
+          "operationState":{"message":"hunter2"},"history":[{"revision":"1.4.0","source":{"helm":{"values":"hunter3"}}}]}}\
+        """;
     assertThat(Json.write(of("Application", json))).contains("1.4.0").doesNotContain("hunter");
   }
 
@@ -57,7 +59,8 @@ class RedactionTest {
         of(
             "Secret",
             """
-            {"metadata":{"name":"login","annotations":{"kubectl.kubernetes.io/last-applied-configuration":"{\\"data\\":{\\"a\\":\\"hunter\\"}}"}},"data":{"a":"hunter"}}""");
+            {"metadata":{"name":"login","annotations":{"kubectl.kubernetes.io/last-applied-configuration":"{\\"data\\":{\\"a\\":\\"hunter\\"}}"}},"data":{"a":"hunter"}}\
+            """);
     assertThat(Json.write(secret)).doesNotContain("hunter");
   }
 
@@ -67,7 +70,8 @@ class RedactionTest {
         of(
             "ConfigMap",
             """
-            {"metadata":{"name":"api"},"data":{"A_TOKEN":"hunter","B_TOKEN":"hunter","C_TOKEN":"other","app.conf":"user hunter\\nproxy_pass http://db:80;\\n"}}""");
+            {"metadata":{"name":"api"},"data":{"A_TOKEN":"hunter","B_TOKEN":"hunter","C_TOKEN":"other","app.conf":"user hunter\\nproxy_pass http://db:80;\\n"}}\
+            """);
     assertThat(map.text("/data/A_TOKEN"))
         .isEqualTo(map.text("/data/B_TOKEN"))
         .isNotEqualTo(map.text("/data/C_TOKEN"));
@@ -106,7 +110,8 @@ class RedactionTest {
             "ConfigMap",
             """
             {"metadata":{"name":"api"},"data":{"PASSPORT_HOST":"passport","KEYCLOAK_URL":"keycloak:8080","VAULT_ADDR":"secrets:8200",
-              "app.conf":"proxy_pass http://token-api:80;\\npassword hunter:1234\\n","DB_HOST_PASSWORD":"hunter:1234"}}""");
+              "app.conf":"proxy_pass http://token-api:80;\\npassword hunter:1234\\n","DB_HOST_PASSWORD":"hunter:1234"}}\
+            """);
 
     assertThat(Json.write(map))
         .contains("\"passport\"", "keycloak:8080", "secrets:8200", "token-api:80")
@@ -119,7 +124,8 @@ class RedactionTest {
         of(
             "ConfigMap",
             """
-            {"metadata":{"name":"api"},"data":{"PAYMENTS":"hunter-horse-battery","DB_HOST":"orders-postgresql-primary"}}""");
+            {"metadata":{"name":"api"},"data":{"PAYMENTS":"hunter-horse-battery","DB_HOST":"orders-postgresql-primary"}}\
+            """);
 
     assertThat(Json.write(map)).contains("orders-postgresql-primary").doesNotContain("hunter");
   }

@@ -52,13 +52,13 @@ final class SymptomsTest {
         flat(
             Kind.POD,
             """
-        metadata:
-          namespace: shop
-          name: %2$s-x
-          creationTimestamp: '%3$s'
-          ownerReferences: [{ kind: %1$s, name: %2$s, controller: true }]
-        status: { phase: Failed }
-        """
+            metadata:
+              namespace: shop
+              name: %2$s-x
+              creationTimestamp: '%3$s'
+              ownerReferences: [{ kind: %1$s, name: %2$s, controller: true }]
+            status: { phase: Failed }
+            """
                 .formatted(kind, owner, created));
   }
 

@@ -121,16 +121,15 @@ final class ActionsPage {
     contract
         .variants()
         .open()
-        .ifPresent(
-            open ->
-                text.append(
-                    "\nWith `%s`: %s.\n"
-                        .formatted(
-                            open.input(),
-                            same
-                                ? "the same for any other kind"
-                                : "any other kind, whose answer is the object as the API server gives it"
-                                    + " (`dyn`)")));
+        .ifPresent(open ->
+            text.append(
+                "\nWith `%s`: %s.\n"
+                    .formatted(
+                        open.input(),
+                        same
+                            ? "the same for any other kind"
+                            : "any other kind, whose answer is the object as the API server gives it"
+                                + " (`dyn`)")));
     return text.toString();
   }
 

@@ -71,18 +71,17 @@ final class AnswersTest {
   @Test
   void whatTheSharedFunctionsAlterIsRecordedAndWhatTheyLeaveIsNot() {
     ActionAnswer answer =
-        Answers.recorded(
-            () ->
-                new Hand.Outcome<>(
-                    Map.of(
-                        "masked", "It said: " + Masks.over("password=hunter2x"),
-                        "known", new KnownSecrets(List.of("tok-123")).removedFrom("a tok-123"),
-                        "cut", ShortText.of("a long sentence", 7),
-                        "lineEnds", OutsideText.lines("a\r\nb", 10),
-                        "items", AnswerLimits.some(Collections.nCopies(101, "a")),
-                        "allItems", AnswerLimits.some(Collections.nCopies(100, "b")),
-                        "whole", OutsideText.lines(Masks.over("Wait…\n"), 10)),
-                    false));
+        Answers.recorded(() ->
+            new Hand.Outcome<>(
+                Map.of(
+                    "masked", "It said: " + Masks.over("password=hunter2x"),
+                    "known", new KnownSecrets(List.of("tok-123")).removedFrom("a tok-123"),
+                    "cut", ShortText.of("a long sentence", 7),
+                    "lineEnds", OutsideText.lines("a\r\nb", 10),
+                    "items", AnswerLimits.some(Collections.nCopies(101, "a")),
+                    "allItems", AnswerLimits.some(Collections.nCopies(100, "b")),
+                    "whole", OutsideText.lines(Masks.over("Wait…\n"), 10)),
+                false));
 
     assertThat(answer.alterations().parts())
         .containsOnlyKeys("masked", "known", "cut", "lineEnds", "items");

@@ -30,12 +30,12 @@ final class ChangedRecipients implements ChangedTarget.Scene {
   private String yaml =
       HandlersOfYaml.LOOPBACK
           + """
-      systems:
-        relay: { kind: smtp, host: mail.test, port: %d, from: tasuki@shop.test, tls: none }
-        voice: { %s }
-      slack: { api: "%s/", channel: C0FIRST, team: T0TEAM, bot-token: env:SECRET, signing-secrets: [env:SECRET] }
-      people: { members: { aiko: { mail: aiko@shop.test, phone: "+819011111111", slack-user: U0AIKO }, ben: {} } }
-      """
+          systems:
+            relay: { kind: smtp, host: mail.test, port: %d, from: tasuki@shop.test, tls: none }
+            voice: { %s }
+          slack: { api: "%s/", channel: C0FIRST, team: T0TEAM, bot-token: env:SECRET, signing-secrets: [env:SECRET] }
+          people: { members: { aiko: { mail: aiko@shop.test, phone: "+819011111111", slack-user: U0AIKO }, ben: {} } }
+          """
               .formatted(box.port(), twilio.keys(), slack.url());
 
   private ChangedRecipients(String action, Map<String, ?> input, UnaryOperator<String> edit) {

@@ -168,21 +168,19 @@ class ChangedTargetIT {
         .filter(contract -> !contract.name().equals(DoTask.CONTRACT.name()))
 
         // The sandbox has their fakes, and its ChangedSystemsTest has each of them.
-        .filter(
-            contract ->
-                SystemHandlers.on(MonitoringApis.NONE, SdkCalls.NONE).stream()
-                    .noneMatch(handler -> handler.contract().name().equals(contract.name())))
+        .filter(contract ->
+            SystemHandlers.on(MonitoringApis.NONE, SdkCalls.NONE).stream()
+                .noneMatch(handler -> handler.contract().name().equals(contract.name())))
         // DatabaseSessionCases changes its server and its sessions, on real databases.
         .filter(contract -> !contract.name().equals("sql.end-sessions"))
         // GitActionsIT changes each of their facts, on the fakes of the sandbox and on Gitea.
         .filter(contract -> !contract.name().startsWith("git."))
         // InterruptedAwsActionsIT has a row for each of these, and changes each of its facts.
-        .filter(
-            contract ->
-                Stream.concat(
-                        TypedAwsHandlers.on(SdkCalls.NONE, InstantSource.system()).stream(),
-                        BundledHandlers.on(SdkCalls.NONE).stream())
-                    .noneMatch(handler -> handler.contract().name().equals(contract.name())))
+        .filter(contract ->
+            Stream.concat(
+                    TypedAwsHandlers.on(SdkCalls.NONE, InstantSource.system()).stream(),
+                    BundledHandlers.on(SdkCalls.NONE).stream())
+                .noneMatch(handler -> handler.contract().name().equals(contract.name())))
         .filter(contract -> !ON_A_REAL_CONTROL_PLANE.containsKey(contract.name()))
         .toList();
   }

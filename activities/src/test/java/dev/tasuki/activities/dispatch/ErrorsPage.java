@@ -66,18 +66,17 @@ final class ErrorsPage {
     String rows =
         Arrays.stream(RunbookError.values())
             .sorted(Comparator.comparing(RunbookError::id))
-            .map(
-                error ->
-                    "| %s | `%s` | %s | %s | %s |\n"
-                        .formatted(
-                            examples.containsKey(error.id())
-                                ? "[`%s`](#%s)"
-                                    .formatted(error.id(), error.id().toLowerCase(Locale.ROOT))
-                                : "`" + error.id() + "`",
-                            error.name(),
-                            error.category().name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                            error.category().passing() ? "yes" : "no",
-                            error.meaning()))
+            .map(error ->
+                "| %s | `%s` | %s | %s | %s |\n"
+                    .formatted(
+                        examples.containsKey(error.id())
+                            ? "[`%s`](#%s)"
+                                .formatted(error.id(), error.id().toLowerCase(Locale.ROOT))
+                            : "`" + error.id() + "`",
+                        error.name(),
+                        error.category().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                        error.category().passing() ? "yes" : "no",
+                        error.meaning()))
             .collect(Collectors.joining());
     return "# Errors\n\n"
         + ActionsPage.ORIGIN

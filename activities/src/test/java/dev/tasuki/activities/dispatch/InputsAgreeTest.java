@@ -82,14 +82,13 @@ class InputsAgreeTest {
             Text.inEnglish(new GivenInputs(CATALOGUE).complaints(ACTION, with)),
             "worker",
             ofWorker(with));
-    complaints.forEach(
-        (who, said) -> {
-          if (refusal.isEmpty()) {
-            assertThat(said).as(who).isEmpty();
-          } else {
-            assertThat(said).as(who).singleElement().asString().contains(input, refusal);
-          }
-        });
+    complaints.forEach((who, said) -> {
+      if (refusal.isEmpty()) {
+        assertThat(said).as(who).isEmpty();
+      } else {
+        assertThat(said).as(who).singleElement().asString().contains(input, refusal);
+      }
+    });
   }
 
   private static List<String> ofCheck(SortedMap<String, Object> with) {

@@ -49,10 +49,9 @@ final class NextReadsTest {
     public Named read(Named input, Attempt attempt) {
       seen.add(input.node());
       RunbookError.byId(input.node())
-          .ifPresent(
-              error -> {
-                throw new RunbookException(error, "set by the test");
-              });
+          .ifPresent(error -> {
+            throw new RunbookException(error, "set by the test");
+          });
       return input;
     }
   }

@@ -46,15 +46,15 @@ final class ScriptWorker implements AutoCloseable {
     String state = folder.resolve(stateDirectory).toString();
     String yaml =
         """
-    runners:
-      hosts:
-        ssh: { hosts: [app-1], known-hosts: known_hosts, state-directory: "%s" }
-        identities:
-          deploy: { user: deploy, key: env:DEPLOY }
-          look: { user: look, key: env:LOOK, reads: true }
-        secrets: { key: env:KEY }
-        runbooks: [node-replace]
-    """
+        runners:
+          hosts:
+            ssh: { hosts: [app-1], known-hosts: known_hosts, state-directory: "%s" }
+            identities:
+              deploy: { user: deploy, key: env:DEPLOY }
+              look: { user: look, key: env:LOOK, reads: true }
+            secrets: { key: env:KEY }
+            runbooks: [node-replace]
+        """
             .formatted(state);
     ScriptServices services =
         new ScriptServices(

@@ -81,10 +81,8 @@ class SwitchedHandlersTest {
         };
     FailureDetails failure =
         ThroughTemporal.failureOf(
-            catchThrowable(
-                () ->
-                    temporal.call(
-                        "kubernetes.cordon", Calls.of("node", "n1"), ActionAnswer.class)));
+            catchThrowable(() ->
+                temporal.call("kubernetes.cordon", Calls.of("node", "n1"), ActionAnswer.class)));
     assertThat(failure.code()).isEqualTo(RunbookError.PAUSED.id());
     return failure.standstill().orElseThrow();
   }

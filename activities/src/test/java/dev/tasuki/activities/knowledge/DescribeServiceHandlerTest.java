@@ -51,12 +51,12 @@ class DescribeServiceHandlerTest {
         folder.resolve("a.yaml"),
         CHECKOUT.formatted("")
             + """
-        ---
-        kind: Component
-        metadata: { name: shop, namespace: web }
-        spec: { dependsOn: [component:default/checkout] }
-        ---
-        """);
+            ---
+            kind: Component
+            metadata: { name: shop, namespace: web }
+            spec: { dependsOn: [component:default/checkout] }
+            ---
+            """);
     Files.copy(
         folder.resolve("a.yaml"),
         Files.createDirectory(folder.resolve("..data")).resolve("a.yaml"));
@@ -96,10 +96,10 @@ class DescribeServiceHandlerTest {
       String entity =
           CHECKOUT.formatted(
               """
-          , "relations": [{ "type": "dependsOn", "targetRef": "resource:default/orders-db" },
-            { "type": "ownedBy", "targetRef": "group:default/payments" },
-            { "type": "dependencyOf", "targetRef": "component:web/shop" }]
-          """);
+              , "relations": [{ "type": "dependsOn", "targetRef": "resource:default/orders-db" },
+                { "type": "ownedBy", "targetRef": "group:default/payments" },
+                { "type": "dependencyOf", "targetRef": "component:web/shop" }]
+              """);
       List<String> items =
           Json.mapper()
               .readTree(exchange.getRequestBody())

@@ -157,14 +157,10 @@ class MatchRunbooksHandlerTest {
             "cost-commitment-review",
             "Pod 内で名前解決できない",
             "cluster-dns-recover");
-    stated.forEach(
-        (text, runbook) ->
-            assertThat(
-                    handlers
-                        .act(MatchRunbooks.CONTRACT, Map.of("text", text, "strict", true))
-                        .ids())
-                .as(text)
-                .containsExactly(runbook));
+    stated.forEach((text, runbook) ->
+        assertThat(handlers.act(MatchRunbooks.CONTRACT, Map.of("text", text, "strict", true)).ids())
+            .as(text)
+            .containsExactly(runbook));
     assertThat(
             handlers
                 .act(

@@ -98,21 +98,20 @@ class ClusterPackagesTest {
 
   @Test
   void aRoomKnowsOnlyThoseBelowIt() {
-    MAY_KNOW.forEach(
-        (room, known) -> {
-          List<String> others =
-              MAY_KNOW.keySet().stream()
-                  .filter(other -> !other.equals(room) && !known.contains(other))
-                  .map(other -> HOUSE + other)
-                  .toList();
-          noClasses()
-              .that()
-              .resideInAPackage(HOUSE + room)
-              .should()
-              .dependOnClassesThat()
-              .resideInAnyPackage(others.toArray(String[]::new))
-              .check(CLASSES);
-        });
+    MAY_KNOW.forEach((room, known) -> {
+      List<String> others =
+          MAY_KNOW.keySet().stream()
+              .filter(other -> !other.equals(room) && !known.contains(other))
+              .map(other -> HOUSE + other)
+              .toList();
+      noClasses()
+          .that()
+          .resideInAPackage(HOUSE + room)
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(others.toArray(String[]::new))
+          .check(CLASSES);
+    });
   }
 
   @Test

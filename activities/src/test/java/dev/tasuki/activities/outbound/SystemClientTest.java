@@ -186,10 +186,8 @@ final class SystemClientTest {
                     "0",
                     "X-RateLimit-Reset",
                     "" + (now.getEpochSecond() + 30))))
-        .allSatisfy(
-            headers ->
-                assertThat(HttpFailures.waitAskedFor(headers, now))
-                    .contains(Duration.ofSeconds(30)));
+        .allSatisfy(headers ->
+            assertThat(HttpFailures.waitAskedFor(headers, now)).contains(Duration.ofSeconds(30)));
     assertThat(HttpFailures.waitAskedFor(Headers.of("Retry-After", "soon"), now)).isEmpty();
   }
 

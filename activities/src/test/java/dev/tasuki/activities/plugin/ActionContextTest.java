@@ -50,21 +50,19 @@ final class ActionContextTest {
 
   @AutoClose
   private final LoopbackServer server =
-      new LoopbackServer(
-          exchange -> {
-            String answer = exchange.getRequestURI().getPath().substring(1);
-            received.add(exchange.getRequestMethod());
-            switch (answer) {
-              case "cut" -> exchange.close();
-              case "stall" -> {
-                exchange.sendResponseHeaders(200, 10);
-                exchange.getResponseBody().flush();
-              }
-              default ->
-                  LoopbackServer.answer(
-                      exchange, Integer.parseInt(answer), "application/json", "{}");
-            }
-          });
+      new LoopbackServer(exchange -> {
+        String answer = exchange.getRequestURI().getPath().substring(1);
+        received.add(exchange.getRequestMethod());
+        switch (answer) {
+          case "cut" -> exchange.close();
+          case "stall" -> {
+            exchange.sendResponseHeaders(200, 10);
+            exchange.getResponseBody().flush();
+          }
+          default ->
+              LoopbackServer.answer(exchange, Integer.parseInt(answer), "application/json", "{}");
+        }
+      });
 
   private HttpRequest request(String method, String answer) {
     return HttpRequest.newBuilder(URI.create(server.url() + "/" + answer))

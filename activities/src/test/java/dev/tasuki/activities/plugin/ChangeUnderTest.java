@@ -60,7 +60,8 @@ final class ChangeUnderTest implements Change<ChangeUnderTest.Input, ChangeUnder
   ActionHandler<DeclaredInput, Object> handler(String... members) {
     String output =
         """
-        "output": {"type": "record", "fields": [{"name": "previous", "type": "string"}]}""";
+        "output": {"type": "record", "fields": [{"name": "previous", "type": "string"}]}\
+        """;
     String contract =
         PluginJars.contract(
             "flags.set",

@@ -29,18 +29,18 @@ public final class CompiledPlugin {
    */
   public static String change(String name, String members, String body) {
     return """
-        package example;
-        import dev.tasuki.sdk.*;
-        @Action(name = "own.%2$s", summary = "Does it.", risk = Risk.DISRUPTIVE)
-        public class %1$s implements Change<%1$s.In, %1$s.Out> {
-          public record In(String how) {}
-          public record Out(String text) {}
-          %3$s
-          public Preview preview(In in, Context c) { return Preview.of("Does it.").fact("count", 3); }
-          public Out apply(In in, Context c) throws Exception { return new Out(text(in.how(), c)); }
-          private String text(String how, Context c) throws Exception { %4$s }
-        }
-        """
+    package example;
+    import dev.tasuki.sdk.*;
+    @Action(name = "own.%2$s", summary = "Does it.", risk = Risk.DISRUPTIVE)
+    public class %1$s implements Change<%1$s.In, %1$s.Out> {
+      public record In(String how) {}
+      public record Out(String text) {}
+      %3$s
+      public Preview preview(In in, Context c) { return Preview.of("Does it.").fact("count", 3); }
+      public Out apply(In in, Context c) throws Exception { return new Out(text(in.how(), c)); }
+      private String text(String how, Context c) throws Exception { %4$s }
+    }
+    """
         .formatted(name, name.toLowerCase(Locale.ROOT), members, body);
   }
 

@@ -49,23 +49,23 @@ final class LoadedPluginsTest {
         PluginJars.compiled(
             build.resolve("own.jar"),
             """
-        package com.fasterxml.jackson.databind;
-        public class ObjectMapper implements Runnable {
-          public void run() {}
-          public String toString() { return "another version"; }
-        }
-        """,
+            package com.fasterxml.jackson.databind;
+            public class ObjectMapper implements Runnable {
+              public void run() {}
+              public String toString() { return "another version"; }
+            }
+            """,
             change(
                 "Good",
                 "",
                 """
-            return switch (how) {
-              case "library" -> new com.fasterxml.jackson.databind.ObjectMapper().toString();
-              case "service" -> java.util.ServiceLoader.load(Runnable.class).findFirst().get().toString();
-              case "resource" -> new String(getClass().getResourceAsStream("設定 #1%.txt").readAllBytes());
-              default -> Class.forName(how).getSimpleName();
-            };
-            """),
+                return switch (how) {
+                  case "library" -> new com.fasterxml.jackson.databind.ObjectMapper().toString();
+                  case "service" -> java.util.ServiceLoader.load(Runnable.class).findFirst().get().toString();
+                  case "resource" -> new String(getClass().getResourceAsStream("設定 #1%.txt").readAllBytes());
+                  default -> Class.forName(how).getSimpleName();
+                };
+                """),
             change(
                 "Throws",
                 "public Throws() { throw new IllegalStateException(\"no licence\"); }",

@@ -64,20 +64,19 @@ class ProbesIT {
               HandlersOfYaml.of(ALLOW),
               "127.0.0.1",
               HandlersOfYaml.of(ALLOW))
-          .forEach(
-              (host, handlers) -> {
-                Map<String, Object> place = Map.of("host", host, "port", server.port());
-                handlers.fails(RunbookError.ADDRESS_REFUSED, TcpProbe.CONTRACT, place);
-                handlers.fails(RunbookError.ADDRESS_REFUSED, InspectTls.CONTRACT, place);
-                handlers.fails(
-                    RunbookError.ADDRESS_REFUSED,
-                    SqlProbe.CONTRACT,
-                    sql("postgres", host, server.port()));
-                handlers.fails(
-                    RunbookError.ADDRESS_REFUSED,
-                    HttpProbe.CONTRACT,
-                    Map.of("url", "http://" + host + ":" + server.port()));
-              });
+          .forEach((host, handlers) -> {
+            Map<String, Object> place = Map.of("host", host, "port", server.port());
+            handlers.fails(RunbookError.ADDRESS_REFUSED, TcpProbe.CONTRACT, place);
+            handlers.fails(RunbookError.ADDRESS_REFUSED, InspectTls.CONTRACT, place);
+            handlers.fails(
+                RunbookError.ADDRESS_REFUSED,
+                SqlProbe.CONTRACT,
+                sql("postgres", host, server.port()));
+            handlers.fails(
+                RunbookError.ADDRESS_REFUSED,
+                HttpProbe.CONTRACT,
+                Map.of("url", "http://" + host + ":" + server.port()));
+          });
       HANDLERS.fails(
           RunbookError.INPUT_INVALID,
           HttpProbe.CONTRACT,
@@ -138,16 +137,15 @@ class ProbesIT {
   @Test
   void aTokenIsSentAndItsEchoIsRemovedEvenAtTheCut() {
     try (LoopbackServer server =
-        new LoopbackServer(
-            exchange -> {
-              String token =
-                  exchange.getRequestHeaders().getFirst("Authorization").replace("Bearer ", "");
-              LoopbackServer.answer(
-                  exchange,
-                  503,
-                  "text/plain",
-                  "\u001b" + token + "停".repeat(4_065) + token.repeat(50_000));
-            })) {
+        new LoopbackServer(exchange -> {
+          String token =
+              exchange.getRequestHeaders().getFirst("Authorization").replace("Bearer ", "");
+          LoopbackServer.answer(
+              exchange,
+              503,
+              "text/plain",
+              "\u001b" + token + "停".repeat(4_065) + token.repeat(50_000));
+        })) {
       HttpProbe.Output seen =
           HANDLERS.act(
               HttpProbe.CONTRACT,

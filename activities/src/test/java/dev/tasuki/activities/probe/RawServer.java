@@ -22,18 +22,17 @@ public final class RawServer implements AutoCloseable {
 
   RawServer(ServerSocketFactory sockets, String says) throws IOException {
     server = sockets.createServerSocket(0, 10, InetAddress.getLoopbackAddress());
-    Thread.startVirtualThread(
-        () -> {
-          while (!server.isClosed()) {
-            try (Socket socket = server.accept()) {
-              connections.incrementAndGet();
-              socket.getOutputStream().write(says.getBytes(UTF_8));
-              socket.getInputStream().transferTo(OutputStream.nullOutputStream());
-            } catch (IOException e) {
-              // The client broke off, or the server was closed.
-            }
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      while (!server.isClosed()) {
+        try (Socket socket = server.accept()) {
+          connections.incrementAndGet();
+          socket.getOutputStream().write(says.getBytes(UTF_8));
+          socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+          // The client broke off, or the server was closed.
+        }
+      }
+    });
   }
 
   /** The port of a server that has just stopped. */

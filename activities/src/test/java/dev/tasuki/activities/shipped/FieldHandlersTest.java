@@ -59,15 +59,10 @@ class FieldHandlersTest {
   void everyHandlerThatChangesAClusterIsAFieldHandlerOrIsListed() {
     List<String> others =
         ShippedHandlers.unconnected().all().stream()
-            .filter(
-                handler ->
-                    handler
-                        .getClass()
-                        .getPackageName()
-                        .startsWith("dev.tasuki.activities.kubernetes"))
-            .filter(
-                handler ->
-                    handler instanceof PreparingHandler && !(handler instanceof FieldHandler))
+            .filter(handler ->
+                handler.getClass().getPackageName().startsWith("dev.tasuki.activities.kubernetes"))
+            .filter(handler ->
+                handler instanceof PreparingHandler && !(handler instanceof FieldHandler))
             .map(handler -> handler.getClass().getSimpleName())
             .toList();
 

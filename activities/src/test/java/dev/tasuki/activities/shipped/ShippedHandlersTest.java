@@ -41,10 +41,9 @@ class ShippedHandlersTest {
       new ClassFileImporter()
               .importUrl(ActionHandler.class.getProtectionDomain().getCodeSource().getLocation())
               .stream()
-              .filter(
-                  type ->
-                      type.isAssignableTo(ActionHandler.class)
-                          && !type.getModifiers().contains(JavaModifier.ABSTRACT))
+              .filter(type ->
+                  type.isAssignableTo(ActionHandler.class)
+                      && !type.getModifiers().contains(JavaModifier.ABSTRACT))
               .toList();
 
   private final HandlerList shipped =
@@ -90,14 +89,11 @@ class ShippedHandlersTest {
   @Test
   void everyChangingHandlerPreparesAndLeavesLookingAndActingToOnePlace() {
     assertThat(shipped.all())
-        .allMatch(
-            handler ->
-                (handler.contract().repeat() == Repeat.ATTACH)
-                    == (handler instanceof DetachedHandler))
+        .allMatch(handler ->
+            (handler.contract().repeat() == Repeat.ATTACH) == (handler instanceof DetachedHandler))
         .filteredOn(handler -> !(handler instanceof DetachedHandler))
-        .allMatch(
-            handler ->
-                handler.contract().risk().changes() == (handler instanceof PreparingHandler));
+        .allMatch(handler ->
+            handler.contract().risk().changes() == (handler instanceof PreparingHandler));
     assertThat(WRITTEN)
         .filteredOn(type -> type.isAssignableTo(PreparingHandler.class))
         .isNotEmpty()

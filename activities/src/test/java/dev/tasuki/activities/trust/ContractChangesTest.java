@@ -124,10 +124,8 @@ class ContractChangesTest {
     assertThatThrownBy(
             () -> PinnedContracts.checkDeclared(pinned(namesake), shipped, ContractUse.CALL))
         .hasMessageContaining("only one of the two");
-    assertThatThrownBy(
-            () ->
-                PinnedContracts.checkDeclared(
-                    Forgery.RUNBOOK, namesake.contract(), ContractUse.CALL))
+    assertThatThrownBy(() ->
+            PinnedContracts.checkDeclared(Forgery.RUNBOOK, namesake.contract(), ContractUse.CALL))
         .hasMessageContaining("only one of the two");
   }
 

@@ -62,10 +62,9 @@ class LineageTest {
             real.inputDigest(),
             Optional.empty(),
             0));
-    assertThatThrownBy(
-            () ->
-                run.trust(Forgery.NOW)
-                    .checkRun(run.call(Optional.empty()), new Caller("mine", "run-9")))
+    assertThatThrownBy(() ->
+            run.trust(Forgery.NOW)
+                .checkRun(run.call(Optional.empty()), new Caller("mine", "run-9")))
         .hasMessageContaining("the run is another");
   }
 
@@ -237,13 +236,12 @@ class LineageTest {
   @Test
   void aChangeThatTheDefinitionDoesNotCallIsRefused() {
     Forgery run = new Forgery().begun();
-    assertThatThrownBy(
-            () ->
-                run.trust(Forgery.NOW)
-                    .checkChange(
-                        run.call(Optional.empty()),
-                        new Forgery().contractOf("kubernetes.prune-pods"),
-                        run.caller()))
+    assertThatThrownBy(() ->
+            run.trust(Forgery.NOW)
+                .checkChange(
+                    run.call(Optional.empty()),
+                    new Forgery().contractOf("kubernetes.prune-pods"),
+                    run.caller()))
         .hasMessageContaining("calls no kubernetes.prune-pods");
   }
 

@@ -92,9 +92,8 @@ class ReachableTargetsTest {
         configuration.clusters().containsKey(name) ? TargetKind.CLUSTER : TargetKind.ACCOUNT;
     Target claimed = new Target(name, "", name, "", "staging", "");
     Throwable thrown =
-        catchThrowable(
-            () ->
-                new ReachableTargets(configuration).check(signed, "audit", kind, claimed, changes));
+        catchThrowable(() ->
+            new ReachableTargets(configuration).check(signed, "audit", kind, claimed, changes));
     assertThat(thrown == null ? null : ((RunbookException) thrown).error()).isEqualTo(expected);
   }
 

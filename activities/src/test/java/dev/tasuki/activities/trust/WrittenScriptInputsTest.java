@@ -25,16 +25,16 @@ class WrittenScriptInputsTest {
               new SourceText(
                   "a.yaml",
                   """
-      runbook: sample
-      title: A sample
-      category: sample
-      owner: "@sre"
-      target: none
-      parameters: { dir: { type: string } }
-      steps:
-        - action: script.read
-          with: { runner: a, script: "ls ${DIR}", env: { DIR: "${params.dir}", MODE: safe } }
-      """),
+                  runbook: sample
+                  title: A sample
+                  category: sample
+                  owner: "@sre"
+                  target: none
+                  parameters: { dir: { type: string } }
+                  steps:
+                    - action: script.read
+                      with: { runner: a, script: "ls ${DIR}", env: { DIR: "${params.dir}", MODE: safe } }
+                  """),
               StandardCatalogue.get())
           .runbook()
           .orElseThrow()

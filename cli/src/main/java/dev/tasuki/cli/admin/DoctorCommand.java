@@ -133,9 +133,8 @@ public final class DoctorCommand extends ConfiguredCommand {
       }
       try (ProgressLines _ =
           new ProgressLines(seconds -> showProgress(seconds, processes, folder))) {
-        processes.forEach(
-            (side, process) ->
-                found.put(side, report(side, rooms.await(process), folder.resolve(side.name()))));
+        processes.forEach((side, process) ->
+            found.put(side, report(side, rooms.await(process), folder.resolve(side.name()))));
       }
     } finally {
       for (Side side : Side.values()) {
@@ -152,13 +151,12 @@ public final class DoctorCommand extends ConfiguredCommand {
    */
   private void showProgress(long seconds, Map<Side, Process> processes, Path folder) {
     Set<String> pending = new LinkedHashSet<>();
-    processes.forEach(
-        (side, process) -> {
-          if (process.isAlive()) {
-            List<String> parts = CheckupReport.pending(folder.resolve(side.name()));
-            pending.addAll(parts.isEmpty() ? List.of(side.name()) : parts);
-          }
-        });
+    processes.forEach((side, process) -> {
+      if (process.isAlive()) {
+        List<String> parts = CheckupReport.pending(folder.resolve(side.name()));
+        pending.addAll(parts.isEmpty() ? List.of(side.name()) : parts);
+      }
+    });
     if (!json && !pending.isEmpty()) {
       Text parts = ShortList.inWords(List.copyOf(pending), MOST_PENDING);
       terminal().complain(text("cli.doctor.progress", seconds, parts));

@@ -71,9 +71,8 @@ public final class KeysCommand extends CommandGroup {
         throw wrongUsage("cli.keys.one-kind");
       }
       String name =
-          id.orElseGet(
-              () ->
-                  kind() + "-" + LocalDate.ofInstant(terminal().clock().instant(), ZoneOffset.UTC));
+          id.orElseGet(() ->
+              kind() + "-" + LocalDate.ofInstant(terminal().clock().instant(), ZoneOffset.UTC));
       if (!name.matches("[a-z0-9][a-z0-9._-]{0,62}")) {
         throw wrongUsage("cli.keys.id", name);
       }
@@ -168,10 +167,10 @@ public final class KeysCommand extends CommandGroup {
     private String lines(String name, Path target, String publicText) {
       return reviewing
           ? """
-            keys:
-              reviewing:
-                - { id: %s, public: "%s" }
-            """
+          keys:
+            reviewing:
+              - { id: %s, public: "%s" }
+          """
               .formatted(name, publicText)
           : starterLines(name, target, publicText);
     }
@@ -180,22 +179,22 @@ public final class KeysCommand extends CommandGroup {
   /** What a starter's new key is to tasuki.yml. */
   static String starterLines(String name, Path target, String publicText) {
     return """
-        keys:
-          signing: { id: %s, key: "file:%s" }
-          verifying:
-            - { id: %s, public: "%s" }
-        """
+    keys:
+      signing: { id: %s, key: "file:%s" }
+      verifying:
+        - { id: %s, public: "%s" }
+    """
         .formatted(name, target, name, publicText);
   }
 
   /** What a new history key is to tasuki.yml, below {@code keys}. */
   static String historyLines(String name, Path target) {
     return """
-        history:
-          current: %1$s
-          known:
-            - { id: %1$s, key: "file:%2$s" }
-        """
+    history:
+      current: %1$s
+      known:
+        - { id: %1$s, key: "file:%2$s" }
+    """
         .formatted(name, target)
         .indent(2);
   }

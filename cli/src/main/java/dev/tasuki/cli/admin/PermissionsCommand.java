@@ -148,11 +148,10 @@ public final class PermissionsCommand extends LibraryCommand {
     List<String> leftOut = LeftOutRunbooks.of(library, configuration());
     if (leftOut.isEmpty()
         || library.problems().stream()
-            .noneMatch(
-                problem ->
-                    problem.code() == RunbookError.GATE_UNPASSABLE
-                        && problem.severity() == Severity.ERROR
-                        && Library.isShipped(problem.place().file()))) {
+            .noneMatch(problem ->
+                problem.code() == RunbookError.GATE_UNPASSABLE
+                    && problem.severity() == Severity.ERROR
+                    && Library.isShipped(problem.place().file()))) {
       return Map.of();
     }
     terminal().complain(text("cli.permissions.left-out"));
@@ -266,9 +265,8 @@ public final class PermissionsCommand extends LibraryCommand {
       TasukiConfiguration file, Collection<CheckedRunbook> wanted) {
     return RunnerPermissions.of(file, pinned(wanted))
         .manifests(prefix(), cluster)
-        .orElseThrow(
-            () ->
-                wrongUsage("cli.permissions.cluster", String.join(", ", file.clusters().keySet())));
+        .orElseThrow(() ->
+            wrongUsage("cli.permissions.cluster", String.join(", ", file.clusters().keySet())));
   }
 
   private String rbac(Collection<CheckedRunbook> wanted) {

@@ -126,12 +126,11 @@ public final class SchedulesCommand extends ServerCommand {
                           report.tried(),
                           report.failing())),
                   report.findings().stream()
-                      .map(
-                          one ->
-                              TerminalText.line(
-                                  one.run().orElse(one.runbook() + ":" + one.target())
-                                      + "  "
-                                      + one.why())))
+                      .map(one ->
+                          TerminalText.line(
+                              one.run().orElse(one.runbook() + ":" + one.target())
+                                  + "  "
+                                  + one.why())))
               .collect(Collectors.joining("\n"));
       terminal().print((output == Output.json ? reply.json() : shown) + "\n");
       return report.failing() == 0 && report.checked() >= report.planned()

@@ -110,11 +110,10 @@ public final class TokenCommand extends CommandGroup {
               ? terminal().configuration(settings.file()).api().clients().containsKey(owner)
               : known(owner);
       SettingsFile.Edit edit =
-          settings.prepare(
-              text ->
-                  client
-                      ? entries.addToClient(text, token, until())
-                      : entries.addToMember(text, token, until()));
+          settings.prepare(text ->
+              client
+                  ? entries.addToClient(text, token, until())
+                  : entries.addToMember(text, token, until()));
       hand(token);
       edit.write();
       terminal().show(text("cli.token.added", settings.file()) + "\n");

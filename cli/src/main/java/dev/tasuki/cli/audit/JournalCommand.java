@@ -65,19 +65,17 @@ abstract class JournalCommand extends ConfiguredCommand {
       Optional<Path> folder, Optional<TasukiConfiguration> configuration) {
     return folder
         .<JournalStore>map(JournalFolder::new)
-        .or(
-            () ->
-                configuration.flatMap(
-                    it -> Journals.otherStore(it, Secrets.of(terminal().environment()))));
+        .or(() ->
+            configuration.flatMap(
+                it -> Journals.otherStore(it, Secrets.of(terminal().environment()))));
   }
 
   /** A number alone would be a guess: the journal has the incidents of many years. */
   final String wholeIncident(String written) {
     return IncidentIds.whole(written)
-        .orElseThrow(
-            () ->
-                new CliException(
-                    ExitCode.WRONG_USAGE, text("cli.audit.incident", JournalEntry.line(written))));
+        .orElseThrow(() ->
+            new CliException(
+                ExitCode.WRONG_USAGE, text("cli.audit.incident", JournalEntry.line(written))));
   }
 
   static List<String> keysOf(Optional<TasukiConfiguration> configuration) {

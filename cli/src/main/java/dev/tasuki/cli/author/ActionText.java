@@ -78,11 +78,10 @@ final class ActionText {
     ActionContract<?, ?> contract =
         catalogue
             .find(name)
-            .orElseThrow(
-                () ->
-                    new CliException(
-                        ExitCode.WRONG_USAGE,
-                        UnknownActions.explained(name, catalogue).in(command.language())));
+            .orElseThrow(() ->
+                new CliException(
+                    ExitCode.WRONG_USAGE,
+                    UnknownActions.explained(name, catalogue).in(command.language())));
     Details details = details(contract);
     if (command.output == Output.json) {
       return Json.write(details) + "\n";
@@ -101,9 +100,8 @@ final class ActionText {
     }
     details
         .permissions()
-        .forEach(
-            permission ->
-                lines.add(command.text("cli.actions.needs", shown(contract, permission))));
+        .forEach(permission ->
+            lines.add(command.text("cli.actions.needs", shown(contract, permission))));
     if (!contract.variants().deciding().isEmpty()) {
       lines.add(
           command.text("cli.actions.variants", String.join(", ", contract.variants().deciding())));
@@ -133,14 +131,13 @@ final class ActionText {
 
   private static Text origin(ActionContract<?, ?> contract) {
     return DeclaredAction.of(contract)
-        .map(
-            action ->
-                switch (action.origin()) {
-                  case ActionOrigin.PluginJar jar ->
-                      Text.of("cli.actions.origin.jar", jar.file(), jar.digest());
-                  case ActionOrigin.OwnWorkflow _ -> Text.of("cli.actions.origin.workflow");
-                  case ActionOrigin.Bundled _ -> Text.of("cli.actions.origin.shipped");
-                })
+        .map(action ->
+            switch (action.origin()) {
+              case ActionOrigin.PluginJar jar ->
+                  Text.of("cli.actions.origin.jar", jar.file(), jar.digest());
+              case ActionOrigin.OwnWorkflow _ -> Text.of("cli.actions.origin.workflow");
+              case ActionOrigin.Bundled _ -> Text.of("cli.actions.origin.shipped");
+            })
         .orElseGet(() -> Text.of("cli.actions.origin.shipped"));
   }
 
@@ -196,9 +193,8 @@ final class ActionText {
       }
       field
           .preset()
-          .ifPresent(
-              value ->
-                  type.add(command.text("cli.describe.default", value.isEmpty() ? "\"\"" : value)));
+          .ifPresent(value ->
+              type.add(command.text("cli.describe.default", value.isEmpty() ? "\"\"" : value)));
       table.row(
           field.name(),
           TerminalText.line(String.join(", ", type), LONGEST),

@@ -73,18 +73,15 @@ final class AwsCliOptions {
   private Map<String, Object> entries(AwsShape shape, Map<?, ?> map, boolean secret) {
     boolean record = shape.type() == AwsShape.Type.STRUCTURE;
     SortedMap<String, Object> named = new TreeMap<>();
-    map.forEach(
-        (key, value) -> {
-          Optional<AwsShape.Member> member =
-              record ? shape.member(key.toString()) : Optional.of(shape.element());
-          named.put(
-              member.filter(_ -> record).map(AwsShape.Member::apiName).orElse(key.toString()),
-              member
-                  .map(
-                      one ->
-                          withApiNames(service.shape(one.shape()), value, secret || one.secret()))
-                  .orElse(value));
-        });
+    map.forEach((key, value) -> {
+      Optional<AwsShape.Member> member =
+          record ? shape.member(key.toString()) : Optional.of(shape.element());
+      named.put(
+          member.filter(_ -> record).map(AwsShape.Member::apiName).orElse(key.toString()),
+          member
+              .map(one -> withApiNames(service.shape(one.shape()), value, secret || one.secret()))
+              .orElse(value));
+    });
     return named;
   }
 

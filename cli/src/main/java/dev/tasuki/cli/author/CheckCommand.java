@@ -79,11 +79,10 @@ public final class CheckCommand extends OutputCommand {
       checkAsServer(around.get());
     } else {
       checkFiles(Path.of(""), around.map(TasukiConfiguration::runbooks).orElse(List.of()), around);
-      around.ifPresent(
-          configuration ->
-              problems.addAll(
-                  Acceptance.forbiddenReplacements(
-                      RunbookFiles.of(files, new Problems()), configuration)));
+      around.ifPresent(configuration ->
+          problems.addAll(
+              Acceptance.forbiddenReplacements(
+                  RunbookFiles.of(files, new Problems()), configuration)));
     }
     long errors = problems.stream().filter(p -> p.severity() == Severity.ERROR).count();
     terminal().print(output == Output.json ? ProblemRenderer.json(problems) + "\n" : told(errors));
@@ -125,13 +124,10 @@ public final class CheckCommand extends OutputCommand {
     checkFiles(loaded.get().root(), List.of(), Optional.of(configuration));
     List<Problem> reported = List.copyOf(problems);
     loaded.get().refusals().stream()
-        .filter(
-            refusal ->
-                reported.stream()
-                    .noneMatch(
-                        one ->
-                            one.place().equals(refusal.place())
-                                && one.text().equals(refusal.text())))
+        .filter(refusal ->
+            reported.stream()
+                .noneMatch(one ->
+                    one.place().equals(refusal.place()) && one.text().equals(refusal.text())))
         .forEach(problems::add);
   }
 
@@ -166,17 +162,14 @@ public final class CheckCommand extends OutputCommand {
     loaded.configuration().ifPresent(read -> problems.addAll(ServiceTiers.check(read.systems())));
     loaded
         .configuration()
-        .ifPresent(
-            read ->
-                read.people()
-                    .duty()
-                    .values()
-                    .forEach(
-                        schedule ->
-                            schedule
-                                .gapAhead(
-                                    terminal().clock().instant(), Place.ofFile(file.toString()))
-                                .ifPresent(problems::add)));
+        .ifPresent(read ->
+            read.people()
+                .duty()
+                .values()
+                .forEach(schedule ->
+                    schedule
+                        .gapAhead(terminal().clock().instant(), Place.ofFile(file.toString()))
+                        .ifPresent(problems::add)));
   }
 
   private void file(Path file, Predicate<SourceText> wanted) {

@@ -72,16 +72,14 @@ public final class DescribeCommand extends LibraryCommand {
     }
     return configuration().stream()
         .flatMap(known -> new TargetLookup(known).all().stream())
-        .filter(
-            one ->
-                one.name().equals(target) && one.kind().equals(found.definition().target().word()))
+        .filter(one ->
+            one.name().equals(target) && one.kind().equals(found.definition().target().word()))
         .findFirst()
         .map(found::on)
-        .orElseThrow(
-            () ->
-                new CliException(
-                    ExitCode.WRONG_USAGE,
-                    Text.of("customise.describe.no-target", target).in(terminal().language())));
+        .orElseThrow(() ->
+            new CliException(
+                ExitCode.WRONG_USAGE,
+                Text.of("customise.describe.no-target", target).in(terminal().language())));
   }
 
   private String manual(CheckedRunbook found) {

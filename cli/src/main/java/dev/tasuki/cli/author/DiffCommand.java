@@ -125,11 +125,10 @@ public final class DiffCommand extends LibraryCommand {
     }
     Origin origin =
         Origin.read(file)
-            .orElseThrow(
-                () ->
-                    new CliException(
-                        ExitCode.NO,
-                        Text.of("customise.diff.damaged", file).in(terminal().language())));
+            .orElseThrow(() ->
+                new CliException(
+                    ExitCode.NO,
+                    Text.of("customise.diff.damaged", file).in(terminal().language())));
     if (merged) {
       if (origin.latest().files().isEmpty()) {
         throw new CliException(ExitCode.NO, text("cli.runbook.unknown", origin.runbook()));

@@ -98,9 +98,7 @@ public final class FmtCommand extends TerminalCommand {
         .flatMap(source -> source.content().lines())
         .filter(line -> !line.isBlank() && !line.startsWith("#") && !line.startsWith("---"))
         .limit(1)
-        .anyMatch(
-            line ->
-                Arrays.stream(FileKind.values())
-                    .anyMatch(kind -> line.startsWith(kind.word() + ":")));
+        .anyMatch(line ->
+            Arrays.stream(FileKind.values()).anyMatch(kind -> line.startsWith(kind.word() + ":")));
   }
 }

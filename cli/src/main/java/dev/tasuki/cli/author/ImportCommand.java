@@ -173,9 +173,8 @@ public final class ImportCommand extends TerminalCommand {
     draft.leftOut().forEach(what -> terminal().print(TerminalText.line(what) + "\n"));
     draft
         .decisions()
-        .forEach(
-            (line, what) ->
-                terminal().print(written + ":" + line + ": " + TerminalText.line(what) + "\n"));
+        .forEach((line, what) ->
+            terminal().print(written + ":" + line + ": " + TerminalText.line(what) + "\n"));
     terminal()
         .print(
             "\n"
@@ -251,17 +250,13 @@ public final class ImportCommand extends TerminalCommand {
   private String group() {
     String group =
         owner
-            .or(
-                () ->
-                    terminal()
-                        .configurationFile(Optional.empty())
-                        .flatMap(
-                            found ->
-                                ConfigurationReader.read(found, terminal().environment())
-                                    .configuration())
-                        .flatMap(
-                            configuration ->
-                                configuration.people().groups().keySet().stream().findFirst()))
+            .or(() ->
+                terminal()
+                    .configurationFile(Optional.empty())
+                    .flatMap(found ->
+                        ConfigurationReader.read(found, terminal().environment()).configuration())
+                    .flatMap(configuration ->
+                        configuration.people().groups().keySet().stream().findFirst()))
             .orElse("sre")
             .replaceFirst("^@", "");
     if (!group.matches(ID)) {

@@ -69,13 +69,12 @@ public abstract class LibraryCommand extends OutputCommand {
     }
     return library
         .find(runbook)
-        .orElseThrow(
-            () ->
-                new CliException(
-                    ExitCode.WRONG_USAGE,
-                    NearestName.of(runbook, library.runbooks().keySet())
-                        .map(near -> text("cli.runbook.near", runbook, near))
-                        .orElseGet(() -> text("cli.runbook.unknown", runbook))));
+        .orElseThrow(() ->
+            new CliException(
+                ExitCode.WRONG_USAGE,
+                NearestName.of(runbook, library.runbooks().keySet())
+                    .map(near -> text("cli.runbook.near", runbook, near))
+                    .orElseGet(() -> text("cli.runbook.unknown", runbook))));
   }
 
   /** The configured folders of runbooks. */

@@ -100,11 +100,10 @@ final class ManualCommands {
       facts.schema().inputs().forEach(field -> input.putIfAbsent(field.name(), ""));
     }
     return manual.stream()
-        .map(
-            line ->
-                line.matches("(?s)[a-z./].*")
-                    ? new Line(filled(line, input, with), true)
-                    : new Line(filled(Text.ofContract(line).in(language), input, with), false))
+        .map(line ->
+            line.matches("(?s)[a-z./].*")
+                ? new Line(filled(line, input, with), true)
+                : new Line(filled(Text.ofContract(line).in(language), input, with), false))
         .toList();
   }
 
@@ -170,11 +169,10 @@ final class ManualCommands {
     SortedMap<String, Object> parameters = new TreeMap<>();
     block
         .parameters()
-        .forEach(
-            parameter ->
-                Optional.ofNullable(block.with().get(parameter.name()))
-                    .or(parameter::defaultValue)
-                    .ifPresent(value -> parameters.put(parameter.name(), value(value))));
+        .forEach(parameter ->
+            Optional.ofNullable(block.with().get(parameter.name()))
+                .or(parameter::defaultValue)
+                .ifPresent(value -> parameters.put(parameter.name(), value(value))));
     return bindings.with("params", parameters);
   }
 

@@ -201,9 +201,8 @@ final class ManualLines {
                 .in(language));
         finish
             .next()
-            .ifPresent(
-                next ->
-                    comment(Text.of("cli.manual.next", other(next, finish.with())).in(language)));
+            .ifPresent(next ->
+                comment(Text.of("cli.manual.next", other(next, finish.with())).in(language)));
       }
       case Step.Leaf leaf -> PlannedSteps.of(runbook, leaf, this::shown).forEach(this::planned);
     }
@@ -239,17 +238,16 @@ final class ManualLines {
         new StringBuilder("./tasuki describe ")
             .append(ManualCommands.quoted(shown(id)))
             .append(" --manual");
-    with.forEach(
-        (name, value) ->
-            command
-                .append(" -p ")
-                .append(
-                    ManualCommands.quoted(
-                        name
-                            + "="
-                            + (value instanceof String text
-                                ? shown(new Template(text))
-                                : String.valueOf(value)))));
+    with.forEach((name, value) ->
+        command
+            .append(" -p ")
+            .append(
+                ManualCommands.quoted(
+                    name
+                        + "="
+                        + (value instanceof String text
+                            ? shown(new Template(text))
+                            : String.valueOf(value)))));
     return command.toString();
   }
 
@@ -299,15 +297,11 @@ final class ManualLines {
         field
             .choices()
             .map(this::shown)
-            .or(
-                () ->
-                    Optional.of(field.parameter().choices())
-                        .filter(all -> !all.isEmpty())
-                        .map(
-                            all ->
-                                all.stream()
-                                    .map(String::valueOf)
-                                    .collect(Collectors.joining(", "))));
+            .or(() ->
+                Optional.of(field.parameter().choices())
+                    .filter(all -> !all.isEmpty())
+                    .map(all ->
+                        all.stream().map(String::valueOf).collect(Collectors.joining(", "))));
     return choices.map(all -> " " + Text.of("cli.manual.choices", all).in(language)).orElse("");
   }
 
@@ -336,16 +330,15 @@ final class ManualLines {
         .forEach(
             (name, value) -> comment(Text.of("cli.manual.set", name, value.text()).in(language)));
     step.until()
-        .ifPresent(
-            until ->
-                comment(
-                    Text.of(
-                                "cli.manual.until",
-                                shown(until.every()),
-                                until.condition().text(),
-                                shown(until.within()))
-                            .in(language)
-                        + stable(until)));
+        .ifPresent(until ->
+            comment(
+                Text.of(
+                            "cli.manual.until",
+                            shown(until.every()),
+                            until.condition().text(),
+                            shown(until.within()))
+                        .in(language)
+                    + stable(until)));
     undo(step);
   }
 

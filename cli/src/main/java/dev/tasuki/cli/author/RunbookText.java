@@ -98,19 +98,18 @@ final class RunbookText {
       text.head(Text.of("cli.describe.triggers").in(language));
       definition
           .triggers()
-          .forEach(
-              trigger ->
-                  text.line(
-                      1,
-                      trigger.source()
-                          + ": "
-                          + TerminalText.line(
-                              trigger
-                                  .schedule()
-                                  .map(at -> at.cron() + " " + at.zone())
-                                  .orElse(trigger.when().text()))
-                          + " → "
-                          + trigger.start().word()));
+          .forEach(trigger ->
+              text.line(
+                  1,
+                  trigger.source()
+                      + ": "
+                      + TerminalText.line(
+                          trigger
+                              .schedule()
+                              .map(at -> at.cron() + " " + at.zone())
+                              .orElse(trigger.when().text()))
+                      + " → "
+                      + trigger.start().word()));
     }
   }
 
@@ -131,9 +130,8 @@ final class RunbookText {
             ? Text.of("cli.describe.required").in(language)
             : parameter
                 .defaultValue()
-                .map(
-                    value ->
-                        Text.of("cli.describe.default", asWritten(parameter, value)).in(language))
+                .map(value ->
+                    Text.of("cli.describe.default", asWritten(parameter, value)).in(language))
                 .orElseGet(() -> Text.of("cli.describe.optional").in(language));
     text.line(
         1,
@@ -156,9 +154,8 @@ final class RunbookText {
     SortedSet<String> needs = new TreeSet<>();
     for (ContractFacts call : runbook.calls()) {
       call.permissions()
-          .forEach(
-              permission ->
-                  needs.add(Text.ofContract(PermissionsCommand.written(permission)).in(language)));
+          .forEach(permission ->
+              needs.add(Text.ofContract(PermissionsCommand.written(permission)).in(language)));
     }
     if (!needs.isEmpty()) {
       text.line(0, "");

@@ -60,18 +60,17 @@ public final class RunbooksCommand extends LibraryCommand {
     list(found, fitting);
     library
         .bundle()
-        .ifPresent(
-            bundle ->
-                terminal()
-                    .print(
-                        "\n"
-                            + text(
-                                "cli.runbooks.bundle",
-                                bundle.commit(),
-                                bundle.digest(),
-                                bundle.signer(),
-                                bundle.madeAt())
-                            + "\n"));
+        .ifPresent(bundle ->
+            terminal()
+                .print(
+                    "\n"
+                        + text(
+                            "cli.runbooks.bundle",
+                            bundle.commit(),
+                            bundle.digest(),
+                            bundle.signer(),
+                            bundle.madeAt())
+                        + "\n"));
     return ExitCode.DONE;
   }
 

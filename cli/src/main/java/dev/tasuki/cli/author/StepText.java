@@ -40,13 +40,10 @@ public final class StepText {
         .filter(undo -> !undo.isEmpty())
         .ifPresent(undo -> text.line(depth + 1, told("cli.describe.undo", undo)));
     step.noUndo()
-        .ifPresent(
-            why ->
-                text.line(
-                    depth + 1,
-                    told(
-                        "cli.describe.noundo",
-                        why.isEmpty() ? "-" : step.noUndoText().in(language))));
+        .ifPresent(why ->
+            text.line(
+                depth + 1,
+                told("cli.describe.noundo", why.isEmpty() ? "-" : step.noUndoText().in(language))));
   }
 
   private String first(PlannedStep step) {

@@ -107,14 +107,13 @@ public final class AllowCommand extends LibraryCommand {
     Map<List<String>, List<String>> byTargets = byTargets(library, allowed, target);
     SettingsFile.Edit edit =
         new SettingsFile(file, this)
-            .prepare(
-                settings ->
-                    edited(
-                        management.map(one -> one.declaredIn(settings, file)).orElse(settings),
-                        configuration,
-                        target,
-                        byTargets,
-                        file.resolveSibling("").relativize(token)));
+            .prepare(settings ->
+                edited(
+                    management.map(one -> one.declaredIn(settings, file)).orElse(settings),
+                    configuration,
+                    target,
+                    byTargets,
+                    file.resolveSibling("").relativize(token)));
 
     terminal()
         .show(
@@ -124,31 +123,25 @@ public final class AllowCommand extends LibraryCommand {
                     target.name())
                 + "\n");
     rights.forEach((runbook, rules) -> showRole(ChangeIdentity.roleOf(runbook), rules));
-    ofRunners.forEach(
-        (runbook, all) ->
-            all.stream()
-                .filter(one -> !one.rules().change().isEmpty())
-                .forEach(
-                    one ->
-                        showRole(
-                            text(
-                                "cli.allow.in-namespace",
-                                ChangeIdentity.roleOf(runbook),
-                                one.namespace()),
-                            one.rules().change())));
+    ofRunners.forEach((runbook, all) ->
+        all.stream()
+            .filter(one -> !one.rules().change().isEmpty())
+            .forEach(one ->
+                showRole(
+                    text("cli.allow.in-namespace", ChangeIdentity.roleOf(runbook), one.namespace()),
+                    one.rules().change())));
     management.ifPresent(one -> showManagement(one, file));
     terminal().print("\n");
-    byTargets.forEach(
-        (targets, ids) ->
-            terminal()
-                .show(
-                    text(
-                            "cli.allow.policy",
-                            target.owner(),
-                            file,
-                            String.join(", ", ids),
-                            String.join(", ", targets))
-                        + "\n"));
+    byTargets.forEach((targets, ids) ->
+        terminal()
+            .show(
+                text(
+                        "cli.allow.policy",
+                        target.owner(),
+                        file,
+                        String.join(", ", ids),
+                        String.join(", ", targets))
+                    + "\n"));
     allowed.forEach(id -> showOtherClusters(configuration, target, id));
     allowed.forEach(id -> showUnapproved(configuration, target, known(library, id)));
     confirm(yes, "cli.allow.confirm");
@@ -298,9 +291,8 @@ public final class AllowCommand extends LibraryCommand {
     List<String> others =
         configuration.clusters().values().stream()
             .filter(other -> !other.equals(target))
-            .filter(
-                other ->
-                    allowances.may(owner, Verb.EXECUTE, runbook, other.name(), other.environment()))
+            .filter(other ->
+                allowances.may(owner, Verb.EXECUTE, runbook, other.name(), other.environment()))
             .map(ClusterSettings::name)
             .toList();
     if (!others.isEmpty()) {
@@ -320,10 +312,9 @@ public final class AllowCommand extends LibraryCommand {
     for (var group : byTargets.entrySet()) {
       List<String> fresh =
           group.getValue().stream()
-              .filter(
-                  id ->
-                      configuration.policy().may().stream()
-                          .noneMatch(rule -> allows(rule, id, target, group.getKey())))
+              .filter(id ->
+                  configuration.policy().may().stream()
+                      .noneMatch(rule -> allows(rule, id, target, group.getKey())))
               .toList();
       if (!fresh.isEmpty()) {
         settings =

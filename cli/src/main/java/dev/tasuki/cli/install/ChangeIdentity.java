@@ -55,30 +55,22 @@ record ChangeIdentity(ClusterAccess.Login.Kubeconfig administrator, TerminalComm
                 "annotations",
                 Map.of("kubernetes.io/service-account.name", ACCOUNT)),
             Map.of("type", "kubernetes.io/service-account-token")));
-    rights.forEach(
-        (runbook, rules) -> {
-          objects.add(ClusterRoles.manifest(roleOf(runbook), rules));
-          objects.add(binding("ClusterRole", roleOf(runbook), Map.of("name", roleOf(runbook))));
-        });
-    ofRunners.forEach(
-        (runbook, all) ->
-            all.forEach(
-                roles ->
-                    roles
-                        .changeRole(roleOf(runbook))
-                        .ifPresent(
-                            role -> {
-                              objects.add(role);
-                              objects.add(
-                                  binding(
-                                      "Role",
-                                      roleOf(runbook),
-                                      Map.of(
-                                          "name",
-                                          roleOf(runbook),
-                                          "namespace",
-                                          roles.namespace())));
-                            })));
+    rights.forEach((runbook, rules) -> {
+      objects.add(ClusterRoles.manifest(roleOf(runbook), rules));
+      objects.add(binding("ClusterRole", roleOf(runbook), Map.of("name", roleOf(runbook))));
+    });
+    ofRunners.forEach((runbook, all) ->
+        all.forEach(roles ->
+            roles
+                .changeRole(roleOf(runbook))
+                .ifPresent(role -> {
+                  objects.add(role);
+                  objects.add(
+                      binding(
+                          "Role",
+                          roleOf(runbook),
+                          Map.of("name", roleOf(runbook), "namespace", roles.namespace())));
+                })));
     command
         .terminal()
         .print(
@@ -134,9 +126,8 @@ record ChangeIdentity(ClusterAccess.Login.Kubeconfig administrator, TerminalComm
       throws IOException, InterruptedException {
     Path program =
         SearchPath.find(command.terminal().variable("PATH").orElse(""), "kubectl")
-            .orElseThrow(
-                () ->
-                    new CliException(ExitCode.CANNOT_REACH, command.text("cli.allow.no-kubectl")));
+            .orElseThrow(() ->
+                new CliException(ExitCode.CANNOT_REACH, command.text("cli.allow.no-kubectl")));
     List<String> line = new ArrayList<>(List.of(program.toString()));
     administrator.context().ifPresent(context -> line.add("--context=" + context));
     line.addAll(List.of(arguments));

@@ -78,23 +78,23 @@ record FirstSettings(Terminal terminal, String member) {
 
   private String around(String subjects, String policy) {
     return """
-      # %s
-      language: %s
-      zone: %s
-      # %s
-      temporal: { address: "127.0.0.1:7233", namespace: default, database: data/temporal.db }
-      console: { enabled: true }
-      %s
-      people:
-        members:
-          %s: {}
-        groups:
-          "@team": [%6$s]
-      %s
-      evidence: { folder: data/evidence }
-      journal:
-        folder: data/journal
-      """
+    # %s
+    language: %s
+    zone: %s
+    # %s
+    temporal: { address: "127.0.0.1:7233", namespace: default, database: data/temporal.db }
+    console: { enabled: true }
+    %s
+    people:
+      members:
+        %s: {}
+      groups:
+        "@team": [%6$s]
+    %s
+    evidence: { folder: data/evidence }
+    journal:
+      folder: data/journal
+    """
         .formatted(
             text("cli.init.comment.head"),
             terminal.language().getLanguage(),

@@ -104,9 +104,8 @@ final class SlackChecks implements AutoCloseable {
       throws InterruptedException {
     String form =
         fields.entrySet().stream()
-            .map(
-                one ->
-                    one.getKey() + "=" + URLEncoder.encode(one.getValue(), StandardCharsets.UTF_8))
+            .map(one ->
+                one.getKey() + "=" + URLEncoder.encode(one.getValue(), StandardCharsets.UTF_8))
             .collect(Collectors.joining("&"));
     try {
       HttpResponse<String> answer =

@@ -176,12 +176,11 @@ public final class SlackConnectCommand extends ConfiguredCommand {
         user.orElseGet(
             () -> members.size() == 1 ? members.firstKey() : answer("--user", "cli.init.ask.user"));
     return Optional.ofNullable(members.get(name))
-        .orElseThrow(
-            () ->
-                wrongUsage(
-                    "cli.slack.member",
-                    TerminalText.line(name),
-                    ShortList.inWords(List.copyOf(members.keySet()), 10)));
+        .orElseThrow(() ->
+            wrongUsage(
+                "cli.slack.member",
+                TerminalText.line(name),
+                ShortList.inWords(List.copyOf(members.keySet()), 10)));
   }
 
   private String idOf(Member member) {

@@ -53,9 +53,8 @@ record FirstStart(
     refuseErrors(file.problems(), file.source());
     CheckedRunbook runbook =
         file.runbook()
-            .orElseThrow(
-                () ->
-                    new CliException(ExitCode.NO, command.text("local.no-runbook", command.file)));
+            .orElseThrow(() ->
+                new CliException(ExitCode.NO, command.text("local.no-runbook", command.file)));
     StartRules.checkReviewed(runbook.pin(), invocation.mode());
     GivenFiles given = new GivenFiles(command, invocation.files());
     SortedMap<String, Object> values = given.beside(invocation.parameters());
@@ -97,11 +96,10 @@ record FirstStart(
         SingleFiles.check(List.of(file.source()), local.runbooks(), Optional.of(local)),
         file.source());
     PlanAnswer plan =
-        services.askEarly(
-            api -> {
-              given.upload(api);
-              return api.post("plans", run.start(), PlanAnswer.class).value();
-            });
+        services.askEarly(api -> {
+          given.upload(api);
+          return api.post("plans", run.start(), PlanAnswer.class).value();
+        });
     report.plan(run, plan, beside, slackActions(runbook));
     services.awaitReady();
     if (terminal.interactive()) {

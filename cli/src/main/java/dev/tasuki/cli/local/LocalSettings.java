@@ -72,20 +72,20 @@ record LocalSettings(RunFileCommand command, RunFolder folder) {
 
   private String generated(int temporalPort) {
     return """
-      language: %s
-      zone: %s
-      temporal: { address: "127.0.0.1:%d", namespace: %s, database: %s }
-      starter: { port: %d, management-port: %d }
-      worker: { management-port: %d }
-      shipped: []
-      runbooks: [runbooks]
-      people:
-        members:
-          %s: {}
-      evidence: { folder: data/evidence }
-      journal:
-        folder: data/journal
-      """
+    language: %s
+    zone: %s
+    temporal: { address: "127.0.0.1:%d", namespace: %s, database: %s }
+    starter: { port: %d, management-port: %d }
+    worker: { management-port: %d }
+    shipped: []
+    runbooks: [runbooks]
+    people:
+      members:
+        %s: {}
+    evidence: { folder: data/evidence }
+    journal:
+      folder: data/journal
+    """
         .formatted(
             command.language().getLanguage(),
             EditedYaml.flow(command.terminal().zone().getId()),

@@ -270,12 +270,11 @@ record RunReport(WatchScreen surface, RunDisplay display, Terminal result, Outpu
     PinnedTarget target = run.target();
     target
         .cluster()
-        .ifPresent(
-            it ->
-                line(
-                    "local.on.cluster",
-                    TerminalText.line(it.context()),
-                    TerminalText.line(it.server())));
+        .ifPresent(it ->
+            line(
+                "local.on.cluster",
+                TerminalText.line(it.context()),
+                TerminalText.line(it.server())));
     target
         .account()
         .ifPresent(it -> line("local.on.account", it.id(), TerminalText.line(it.region())));

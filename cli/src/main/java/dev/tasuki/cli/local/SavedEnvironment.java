@@ -52,16 +52,15 @@ record SavedEnvironment(
     SortedMap<String, String> now = relevant(environment, target);
     List<String> changed = new ArrayList<>();
     List<String> added = new ArrayList<>();
-    now.forEach(
-        (name, value) -> {
-          String saved = digests.get(name);
-          if (saved == null) {
-            added.add(name);
-          } else if (!saved.equals(digest(key, name, value))
-              && !saved.equals(digest(key, name, movedBack.apply(value)))) {
-            changed.add(name);
-          }
-        });
+    now.forEach((name, value) -> {
+      String saved = digests.get(name);
+      if (saved == null) {
+        added.add(name);
+      } else if (!saved.equals(digest(key, name, value))
+          && !saved.equals(digest(key, name, movedBack.apply(value)))) {
+        changed.add(name);
+      }
+    });
     List<String> removed =
         digests.keySet().stream()
             .filter(name -> matters(name, target) && !now.containsKey(name))

@@ -142,11 +142,10 @@ record TargetChoice(RunFileCommand command, TasukiConfiguration team, Optional<S
   private LocalRun.AwsAccount pinned(AwsCaller caller, Optional<Account> declared) {
     String name =
         declared
-            .or(
-                () ->
-                    team.accounts().values().stream()
-                        .filter(it -> it.id().equals(caller.account()))
-                        .findFirst())
+            .or(() ->
+                team.accounts().values().stream()
+                    .filter(it -> it.id().equals(caller.account()))
+                    .findFirst())
             .map(Account::name)
             .orElse("aws-" + caller.account());
     return new LocalRun.AwsAccount(

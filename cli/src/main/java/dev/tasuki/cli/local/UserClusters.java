@@ -31,13 +31,10 @@ final class UserClusters {
   /** The cluster of the run itself. */
   PinnedTarget.Cluster chosen(Map<String, ClusterSettings> declared) {
     Optional<ClusterSettings> named =
-        command.where.target.map(
-            name ->
-                Optional.ofNullable(declared.get(name))
-                    .orElseThrow(
-                        () ->
-                            command.wrongUsage(
-                                "local.target.no-cluster", TerminalText.line(name))));
+        command.where.target.map(name ->
+            Optional.ofNullable(declared.get(name))
+                .orElseThrow(
+                    () -> command.wrongUsage("local.target.no-cluster", TerminalText.line(name))));
     if (named.isPresent() && command.where.context.isEmpty()) {
       return matching(named.get())
           .orElseThrow(() -> command.wrongUsage("local.target.no-context", named.get().name()));
@@ -69,10 +66,9 @@ final class UserClusters {
                 .filter(it -> it.authority().equals(cluster.authority()));
     return within
         .apply(contexts)
-        .or(
-            () ->
-                within.apply(
-                    KubeContexts.of(cluster.files().stream().map(Path::of).toList(), command)));
+        .or(() ->
+            within.apply(
+                KubeContexts.of(cluster.files().stream().map(Path::of).toList(), command)));
   }
 
   /**

@@ -27,10 +27,8 @@ record GateChanges(Body before, Body after, Findings findings) {
               : Text.of("meaning.gate.fewer", had.size(), has.size()),
           had.stream()
               .map(node -> "- gate: " + gate(node).ask().text())
-              .filter(
-                  line ->
-                      has.stream()
-                          .noneMatch(node -> line.equals("- gate: " + gate(node).ask().text())))
+              .filter(line ->
+                  has.stream().noneMatch(node -> line.equals("- gate: " + gate(node).ask().text())))
               .toList());
     }
     if (has.isEmpty()) {

@@ -106,9 +106,8 @@ record LibraryChanges(Version before, Version after, Locale language) {
       if (target.kind().equals(now.definition().target().word())) {
         compare(old.map(it -> it.on(was)), now.on(target), target).stream()
             .filter(change -> !everywhere.contains(change))
-            .forEach(
-                change ->
-                    targets.computeIfAbsent(change, _ -> new ArrayList<>()).add(target.name()));
+            .forEach(change ->
+                targets.computeIfAbsent(change, _ -> new ArrayList<>()).add(target.name()));
       }
     }
     List<MeaningChange> all = new ArrayList<>(everywhere);

@@ -17,15 +17,14 @@ record ParameterChanges(String path, Findings findings) {
       before.stream()
           .filter(old -> now.names().contains(old.name()) && isWider(old, now))
           .findFirst()
-          .ifPresent(
-              old -> {
-                findings.add(
-                    ChangeKind.BOUND,
-                    path,
-                    Text.of("meaning.parameter.widened", now.name()),
-                    DiffLines.ofTrees(Json.tree(old), Json.tree(now)));
-                findings.explain(owner, "parameters/" + old.name());
-              });
+          .ifPresent(old -> {
+            findings.add(
+                ChangeKind.BOUND,
+                path,
+                Text.of("meaning.parameter.widened", now.name()),
+                DiffLines.ofTrees(Json.tree(old), Json.tree(now)));
+            findings.explain(owner, "parameters/" + old.name());
+          });
     }
   }
 

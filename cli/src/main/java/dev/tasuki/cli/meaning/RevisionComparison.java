@@ -66,11 +66,10 @@ public record RevisionComparison(
   /** A folder of the repository. A followed branch's tasuki.yml may lie outside its checkout. */
   private Path start(Optional<Loaded> loaded) {
     return folder
-        .or(
-            () ->
-                loaded
-                    .flatMap(Loaded::configuration)
-                    .flatMap(it -> it.runbooks().stream().filter(Files::isDirectory).findFirst()))
+        .or(() ->
+            loaded
+                .flatMap(Loaded::configuration)
+                .flatMap(it -> it.runbooks().stream().filter(Files::isDirectory).findFirst()))
         .orElse(Path.of(""))
         .toAbsolutePath();
   }
@@ -121,12 +120,11 @@ public record RevisionComparison(
     // Today's tasuki.yml may well name runbooks that the base lacks.
     List<Problem> errors =
         version.errors().stream()
-            .filter(
-                error ->
-                    present
-                        .flatMap(Loaded::source)
-                        .filter(it -> it.file().equals(error.place().file()))
-                        .isEmpty())
+            .filter(error ->
+                present
+                    .flatMap(Loaded::source)
+                    .filter(it -> it.file().equals(error.place().file()))
+                    .isEmpty())
             .toList();
     if (!errors.isEmpty()) {
       changes.add(
@@ -139,11 +137,9 @@ public record RevisionComparison(
   private List<String> lines(List<Problem> problems, TreeFiles tree) {
     return problems.stream()
         .filter(problem -> problem.severity() == Severity.ERROR)
-        .map(
-            it ->
-                "%s:%d: %s"
-                    .formatted(
-                        it.place().file(), it.place().line(), it.text().in(command.language())))
+        .map(it ->
+            "%s:%d: %s"
+                .formatted(it.place().file(), it.place().line(), it.text().in(command.language())))
         .map(line -> line.replace(tree.tree() + "/", ""))
         .toList();
   }

@@ -39,13 +39,12 @@ final class Rights {
                 .map(Outline::of),
             pinned.guards().values().stream().map(Outline::of))
         .flatMap(outline -> outline.placedSteps().stream())
-        .forEach(
-            placed -> {
-              if (placed.step() instanceof Step.Action call) {
-                addInputs(call.action(), call.with(), rights);
-                call.probe().ifPresent(probe -> addInputs(probe.action(), probe.with(), rights));
-              }
-            });
+        .forEach(placed -> {
+          if (placed.step() instanceof Step.Action call) {
+            addInputs(call.action(), call.with(), rights);
+            call.probe().ifPresent(probe -> addInputs(probe.action(), probe.with(), rights));
+          }
+        });
     return rights;
   }
 

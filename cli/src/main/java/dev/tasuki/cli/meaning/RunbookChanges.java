@@ -84,20 +84,19 @@ record RunbookChanges(Target target, Findings findings) {
   private void compareContracts(PinnedRunbook before, PinnedRunbook after) {
     after
         .actions()
-        .forEach(
-            (name, facts) -> {
-              ActionFacts old = before.actions().getOrDefault(name, facts);
-              if (!old.equals(facts)) {
-                List<String> lines = DiffLines.ofTrees(Json.tree(old), Json.tree(facts));
-                if (!lines.isEmpty()) {
-                  findings.add(
-                      facts.risk().changes() ? ChangeKind.STEP : ChangeKind.CHANGED,
-                      "",
-                      Text.of("meaning.action.changed", name),
-                      lines);
-                }
-              }
-            });
+        .forEach((name, facts) -> {
+          ActionFacts old = before.actions().getOrDefault(name, facts);
+          if (!old.equals(facts)) {
+            List<String> lines = DiffLines.ofTrees(Json.tree(old), Json.tree(facts));
+            if (!lines.isEmpty()) {
+              findings.add(
+                  facts.risk().changes() ? ChangeKind.STEP : ChangeKind.CHANGED,
+                  "",
+                  Text.of("meaning.action.changed", name),
+                  lines);
+            }
+          }
+        });
   }
 
   /** An approver who reads Japanese decides on that text alone. */
@@ -127,12 +126,11 @@ record RunbookChanges(Target target, Findings findings) {
       inner.remove("triggers");
       child
           .guards()
-          .forEach(
-              (name, guard) -> {
-                if (!guard.equals(pinned.guards().get(name))) {
-                  inner.put("guard " + name, Trees.whole(guard));
-                }
-              });
+          .forEach((name, guard) -> {
+            if (!guard.equals(pinned.guards().get(name))) {
+              inner.put("guard " + name, Trees.whole(guard));
+            }
+          });
       tree.put("run " + id, inner);
     }
     return tree;

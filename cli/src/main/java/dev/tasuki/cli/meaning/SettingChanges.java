@@ -85,14 +85,13 @@ final class SettingChanges {
       }
     }
     List<MeaningChange> changes = new ArrayList<>();
-    weaker.forEach(
-        (lines, targets) ->
-            changes.add(
-                MeaningChange.general(ChangeKind.GATE, Text.of("meaning.gate.policy"), lines)
-                    .on(
-                        targets.contains(Target.none().name())
-                            ? List.of()
-                            : targets.stream().distinct().toList())));
+    weaker.forEach((lines, targets) ->
+        changes.add(
+            MeaningChange.general(ChangeKind.GATE, Text.of("meaning.gate.policy"), lines)
+                .on(
+                    targets.contains(Target.none().name())
+                        ? List.of()
+                        : targets.stream().distinct().toList())));
     return changes;
   }
 

@@ -32,11 +32,10 @@ final class StepPairs {
     this.removed = new LinkedHashSet<>(before.steps());
     pair(this::byId);
     pair((_, placed) -> Optional.of(Trees.own(placed.step())));
-    pair(
-        (_, placed) ->
-            placed.step() instanceof Step.Action call
-                ? Optional.of(List.of(call.action(), call.with()))
-                : Optional.empty());
+    pair((_, placed) ->
+        placed.step() instanceof Step.Action call
+            ? Optional.of(List.of(call.action(), call.with()))
+            : Optional.empty());
     pair((_, placed) -> Optional.of(Body.what(placed)));
   }
 
@@ -57,11 +56,10 @@ final class StepPairs {
       key.apply(after, now)
           .map(waiting::get)
           .map(Deque::poll)
-          .ifPresent(
-              old -> {
-                earlier.put(now, old);
-                removed.remove(old);
-              });
+          .ifPresent(old -> {
+            earlier.put(now, old);
+            removed.remove(old);
+          });
     }
   }
 
@@ -89,17 +87,15 @@ final class StepPairs {
     DiffUtils.diff(asBefore, kept)
         .getDeltas()
         .forEach(delta -> moved.addAll(delta.getTarget().getLines()));
-    earlier.forEach(
-        (now, old) -> {
-          boolean inBranch =
-              now.around().filter(it -> it.step() instanceof Step.Parallel).isPresent();
-          if (!now.around().flatMap(this::earlier).equals(old.around())
-              || now.phase() != old.phase()
-              || now.slot().kind() != old.slot().kind()
-              || (!inBranch && now.slot().part() != old.slot().part())) {
-            moved.add(now);
-          }
-        });
+    earlier.forEach((now, old) -> {
+      boolean inBranch = now.around().filter(it -> it.step() instanceof Step.Parallel).isPresent();
+      if (!now.around().flatMap(this::earlier).equals(old.around())
+          || now.phase() != old.phase()
+          || now.slot().kind() != old.slot().kind()
+          || (!inBranch && now.slot().part() != old.slot().part())) {
+        moved.add(now);
+      }
+    });
     return moved;
   }
 }

@@ -26,11 +26,10 @@ public final class OnCallCommand extends ServerCommand {
       return line(Text.of("on-call.none"), terminal) + "\n";
     }
     return schedules.stream()
-        .map(
-            one ->
-                one.lines().stream()
-                    .map(text -> line(text, terminal))
-                    .collect(Collectors.joining("\n  ", "", "\n")))
+        .map(one ->
+            one.lines().stream()
+                .map(text -> line(text, terminal))
+                .collect(Collectors.joining("\n  ", "", "\n")))
         .collect(Collectors.joining());
   }
 

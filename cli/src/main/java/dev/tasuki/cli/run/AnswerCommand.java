@@ -49,15 +49,14 @@ public final class AnswerCommand extends OneRunCommand {
     return open.stream()
         .filter(form -> form.path().equals(step))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new CliException(
-                    ExitCode.NO,
-                    text(
-                        "cli.answer.not",
-                        step,
-                        open.isEmpty()
-                            ? "-"
-                            : String.join(", ", open.stream().map(OpenForm::path).toList()))));
+        .orElseThrow(() ->
+            new CliException(
+                ExitCode.NO,
+                text(
+                    "cli.answer.not",
+                    step,
+                    open.isEmpty()
+                        ? "-"
+                        : String.join(", ", open.stream().map(OpenForm::path).toList()))));
   }
 }

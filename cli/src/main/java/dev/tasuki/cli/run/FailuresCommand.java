@@ -75,12 +75,11 @@ public final class FailuresCommand extends ServerCommand {
     add(lines, "cli.failures.show", show(failure.run().id()));
     failure
         .fixRun()
-        .ifPresent(
-            run ->
-                add(
-                    lines,
-                    run.ended().isEmpty() ? "cli.failures.fixing" : "cli.failures.tried",
-                    show(run.id())));
+        .ifPresent(run ->
+            add(
+                lines,
+                run.ended().isEmpty() ? "cli.failures.fixing" : "cli.failures.tried",
+                show(run.id())));
     for (FixOffer fix : failure.fixes()) {
       add(lines, "cli.failures.fix", fix.label());
       if (fix.unavailable().isPresent()) {

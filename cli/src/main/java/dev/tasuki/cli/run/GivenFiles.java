@@ -33,34 +33,31 @@ public final class GivenFiles {
    */
   public GivenFiles(TerminalCommand command, Map<String, String> paths) {
     this.command = command;
-    paths.forEach(
-        (parameter, path) -> {
-          byte[] content = read(path);
-          contents.put(parameter, content);
-          files.put(parameter, FileReference.of(path, content));
-        });
+    paths.forEach((parameter, path) -> {
+      byte[] content = read(path);
+      contents.put(parameter, content);
+      files.put(parameter, FileReference.of(path, content));
+    });
   }
 
   /** The parameters of {@code -p}, and a reference for each file. */
   public SortedMap<String, Object> beside(Map<String, String> parameters) {
     SortedMap<String, Object> all = new TreeMap<>(parameters);
-    files.forEach(
-        (parameter, file) -> {
-          if (all.put(parameter, file.written()) != null) {
-            throw command.wrongUsage("cli.files.twice", TerminalText.line(parameter));
-          }
-        });
+    files.forEach((parameter, file) -> {
+      if (all.put(parameter, file.written()) != null) {
+        throw command.wrongUsage("cli.files.twice", TerminalText.line(parameter));
+      }
+    });
     return all;
   }
 
   /** After this, the starter accepts those references. */
   public void upload(Api api) {
-    contents.forEach(
-        (parameter, content) ->
-            api.upload(
-                "files?name=" + Api.encoded(Objects.requireNonNull(files.get(parameter)).name()),
-                content,
-                UploadAnswer.class));
+    contents.forEach((parameter, content) ->
+        api.upload(
+            "files?name=" + Api.encoded(Objects.requireNonNull(files.get(parameter)).name()),
+            content,
+            UploadAnswer.class));
   }
 
   private byte[] read(String path) {

@@ -99,10 +99,9 @@ abstract class HeldStepCommand extends OneRunCommand {
   /** The held steps of the loop item with this name or path. */
   static List<HeldStep> inItem(RunView run, String item) {
     return run.open().held().stream()
-        .filter(
-            held ->
-                run.steps().stream()
-                    .anyMatch(it -> it.isItem(item) && held.path().startsWith(it.path() + "/")))
+        .filter(held ->
+            run.steps().stream()
+                .anyMatch(it -> it.isItem(item) && held.path().startsWith(it.path() + "/")))
         .toList();
   }
 

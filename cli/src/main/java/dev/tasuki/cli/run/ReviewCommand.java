@@ -49,13 +49,12 @@ public final class ReviewCommand extends OneRunCommand {
     }
     return text.append(
             view.review()
-                .map(
-                    review ->
-                        text(
-                            "cli.review.done",
-                            TerminalText.line(review.person().name()),
-                            review.at().toString(),
-                            TerminalText.line(review.note())))
+                .map(review ->
+                    text(
+                        "cli.review.done",
+                        TerminalText.line(review.person().name()),
+                        review.at().toString(),
+                        TerminalText.line(review.note())))
                 .orElseGet(() -> text("cli.review.open", TerminalText.line(view.run()))))
         .append('\n')
         .toString();

@@ -63,12 +63,10 @@ final class StartFlow {
       PlanAnswer plan = api.post("plans", wanted, PlanAnswer.class).value();
       show(command, plan);
       if (!yes) {
-        later.ifPresent(
-            time ->
-                command
-                    .terminal()
-                    .complain(
-                        command.text("cli.delayed.plan", DelayedCommand.time(command, time))));
+        later.ifPresent(time ->
+            command
+                .terminal()
+                .complain(command.text("cli.delayed.plan", DelayedCommand.time(command, time))));
         confirm(command, wanted.runbook(), plan.target());
       }
       request =

@@ -25,15 +25,14 @@ final class HelpTest {
     Map.of(
             "en_US.UTF-8", List.of("\nOn call", "\nAuthor", "\nOperator", "\nAuditor"),
             "ja_JP.UTF-8", List.of("\nオンコール担当者向け", "\n作成者向け", "\n運用管理者向け", "\n監査担当者向け"))
-        .forEach(
-            (language, readers) -> {
-              List<String> order = new ArrayList<>();
-              for (int i = 0; i < readers.size(); i++) {
-                order.addAll(List.of(readers.get(i), commands.get(i)));
-              }
-              assertThat(CommandRun.of(Map.of("LANG", language), "--help").out)
-                  .containsSubsequence(order);
-            });
+        .forEach((language, readers) -> {
+          List<String> order = new ArrayList<>();
+          for (int i = 0; i < readers.size(); i++) {
+            order.addAll(List.of(readers.get(i), commands.get(i)));
+          }
+          assertThat(CommandRun.of(Map.of("LANG", language), "--help").out)
+              .containsSubsequence(order);
+        });
   }
 
   @Test

@@ -173,12 +173,11 @@ public class LocalCommandsTest {
         .contains("\n# to roll back: kubectl uncordon ip-10-0-1-7\n")
         .contains("aws autoscaling terminate-instance-in-auto-scaling-group");
     assertThat(run.out.lines())
-        .allMatch(
-            line ->
-                line.isEmpty()
-                    || line.startsWith("#")
-                    || line.startsWith("kubectl ")
-                    || line.startsWith("aws "));
+        .allMatch(line ->
+            line.isEmpty()
+                || line.startsWith("#")
+                || line.startsWith("kubectl ")
+                || line.startsWith("aws "));
   }
 
   /** Between them they have every kind of step. */

@@ -68,18 +68,18 @@ final class RunnerCommandsTest {
       head("tidy")
           + READ
           + """
-        - id: clear
-          gate: Clear the cache?
-          lock: cache
-          action: script.run
-          with: { runner: web, workload: web, container: app, script: clear, secrets: { DB: "secret:runner/db" } }
-          undo: { none: The cache fills again. }
-        - id: up
-          action: script.read
-          with: { runner: fleet, host: i-0123456789abcdef0, script: uptime }
-          until: result.exitCode == 0
-          within: 30m
-      """;
+            - id: clear
+              gate: Clear the cache?
+              lock: cache
+              action: script.run
+              with: { runner: web, workload: web, container: app, script: clear, secrets: { DB: "secret:runner/db" } }
+              undo: { none: The cache fills again. }
+            - id: up
+              action: script.read
+              with: { runner: fleet, host: i-0123456789abcdef0, script: uptime }
+              until: result.exitCode == 0
+              within: 30m
+          """;
 
   @TempDir private Path folder;
 

@@ -38,11 +38,10 @@ class ImporterTest {
     drafts.forEach(one -> assertThat(one.errors()).as(one.draft().text()).isEmpty());
     if (name.endsWith(".md")) {
       // Until its review, a draft must run no script, and a dry run would run a script.read.
-      drafts.forEach(
-          one ->
-              assertThat(one.draft().text())
-                  .contains("\ndraft: true\n")
-                  .doesNotContain("action: script.read"));
+      drafts.forEach(one ->
+          assertThat(one.draft().text())
+              .contains("\ndraft: true\n")
+              .doesNotContain("action: script.read"));
       drafts.forEach(one -> assertScriptsParse(one.draft().text()));
     }
     return drafts;
@@ -214,10 +213,9 @@ class ImporterTest {
     int decides = draft.indexOf("id: line2\n");
     int task = draft.indexOf("id: byHand\n");
     assertThat(List.of(draft.substring(0, decides), draft.substring(task)))
-        .allSatisfy(
-            pages ->
-                assertThat(pages.lines().filter(line -> line.matches(" +DELETE FROM .*7;")))
-                    .hasSize(100));
+        .allSatisfy(pages ->
+            assertThat(pages.lines().filter(line -> line.matches(" +DELETE FROM .*7;")))
+                .hasSize(100));
   }
 
   @Test

@@ -83,13 +83,12 @@ final class SavedEnvironmentTest {
     Map<String, String> variables = Map.of("A", "hunter2", "B", "hunter2");
     assertThat(
             Stream.of("one", "two")
-                .flatMap(
-                    key ->
-                        SavedEnvironment.of(SCRIPTS)
-                            .with(variables, NOWHERE, key)
-                            .digests()
-                            .values()
-                            .stream()))
+                .flatMap(key ->
+                    SavedEnvironment.of(SCRIPTS)
+                        .with(variables, NOWHERE, key)
+                        .digests()
+                        .values()
+                        .stream()))
         .hasSize(4)
         .doesNotHaveDuplicates()
         .allMatch(digest -> digest.matches("[0-9a-f]{64}"));

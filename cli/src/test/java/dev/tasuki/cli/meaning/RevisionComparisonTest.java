@@ -87,9 +87,8 @@ final class RevisionComparisonTest {
     String[] words = expected.split(" ", 3);
 
     assertThat(changes())
-        .anySatisfy(
-            line ->
-                assertThat(line).startsWith(words[0] + " " + words[1] + " ").contains(words[2]));
+        .anySatisfy(line ->
+            assertThat(line).startsWith(words[0] + " " + words[1] + " ").contains(words[2]));
   }
 
   @ParameterizedTest

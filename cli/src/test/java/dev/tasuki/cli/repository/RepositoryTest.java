@@ -21,7 +21,8 @@ final class RepositoryTest {
       """
       runbooks: { repository: ours, branch: main }
       evidence: { folder: /absent/evidence }
-      systems: { hub: { kind: github, repositories: { ours: { project: acme/runbooks } } } }""";
+      systems: { hub: { kind: github, repositories: { ours: { project: acme/runbooks } } } }\
+      """;
 
   @TempDir Path folder;
 

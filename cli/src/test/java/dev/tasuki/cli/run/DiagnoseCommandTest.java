@@ -38,11 +38,10 @@ final class DiagnoseCommandTest {
             "--prometheus-label cluster=prod-a",
             "diagnose shop/secret/db",
             "\"secret\" cannot be diagnosed")
-        .forEach(
-            (typed, message) -> {
-              CommandRun run = CommandRun.of(Map.of(), typed.split(" ", -1));
-              assertThat(run.err).contains(message);
-              assertThat(run.code).isEqualTo(2);
-            });
+        .forEach((typed, message) -> {
+          CommandRun run = CommandRun.of(Map.of(), typed.split(" ", -1));
+          assertThat(run.err).contains(message);
+          assertThat(run.code).isEqualTo(2);
+        });
   }
 }

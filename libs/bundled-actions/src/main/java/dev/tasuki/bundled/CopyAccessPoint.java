@@ -84,11 +84,10 @@ public final class CopyAccessPoint
     Json original = describe(input.accessPoint(), context);
     Json copy =
         earlierCopy(original.get("fileSystemId").asString(), context)
-            .orElseGet(
-                () ->
-                    context
-                        .aws()
-                        .change("efs", "CreateAccessPoint", request(input, original, context)));
+            .orElseGet(() ->
+                context
+                    .aws()
+                    .change("efs", "CreateAccessPoint", request(input, original, context)));
     String id = copy.get("accessPointId").asString();
     awaitAvailable(id, context);
     return new Output(id);
@@ -145,11 +144,10 @@ public final class CopyAccessPoint
     Json answer = context.aws().read("efs", "DescribeAccessPoints", Map.of("accessPointId", id));
     return AwsFields.items(answer, "accessPoints")
         .findFirst()
-        .orElseThrow(
-            () ->
-                new Failure(
-                    Failure.Kind.NOT_FOUND,
-                    "AWS does not know \"" + id + "\"; check the name, the account and the region",
-                    "AWS に「" + id + "」が見つかりません。名前、アカウント、リージョンを確認してください"));
+        .orElseThrow(() ->
+            new Failure(
+                Failure.Kind.NOT_FOUND,
+                "AWS does not know \"" + id + "\"; check the name, the account and the region",
+                "AWS に「" + id + "」が見つかりません。名前、アカウント、リージョンを確認してください"));
   }
 }

@@ -115,13 +115,12 @@ public final class ListAlarms implements Read<ListAlarms.Input, ListAlarms.Outpu
         Stream.of("metricAlarms", "compositeAlarms")
             .flatMap(type -> items(answer, type))
             .filter(alarm -> !text(alarm, "alarmName").startsWith("TargetTracking-"))
-            .map(
-                alarm ->
-                    new Alarm(
-                        text(alarm, "alarmName"),
-                        text(alarm, "namespace"),
-                        text(alarm, "metricName"),
-                        resource(alarm)))
+            .map(alarm ->
+                new Alarm(
+                    text(alarm, "alarmName"),
+                    text(alarm, "namespace"),
+                    text(alarm, "metricName"),
+                    resource(alarm)))
             .toList();
     return new Output(
         alarms.stream().limit(MOST).toList(),
@@ -132,9 +131,8 @@ public final class ListAlarms implements Read<ListAlarms.Input, ListAlarms.Outpu
     String namespace = text(alarm, "namespace");
     String value =
         items(alarm, "dimensions")
-            .filter(
-                dimension ->
-                    text(dimension, "name").matches(DIMENSIONS.getOrDefault(namespace, "")))
+            .filter(dimension ->
+                text(dimension, "name").matches(DIMENSIONS.getOrDefault(namespace, "")))
             .map(dimension -> text(dimension, "value"))
             .findFirst()
             .orElse("");

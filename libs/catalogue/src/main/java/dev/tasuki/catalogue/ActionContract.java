@@ -107,11 +107,10 @@ public record ActionContract<I extends Record, O>(
         base.inputs().stream()
             .filter(one -> variant.allowed(one.name()).filter(List::isEmpty).isEmpty())
             .map(one -> varied.narrowed(one, variant))
-            .map(
-                one ->
-                    varied.risk.changes() || !varied.approvalFacts.isEmpty()
-                        ? one
-                        : one.namingNoTarget())
+            .map(one ->
+                varied.risk.changes() || !varied.approvalFacts.isEmpty()
+                    ? one
+                    : one.namingNoTarget())
             .toList();
     ContractSchema schema =
         new ContractSchema(

@@ -175,11 +175,10 @@ public record ContractSchema(List<Input> inputs, ValueType output, List<Output> 
             .orElseGet(() -> SchemaReader.read(contract.input(), contract.output()));
     List<Input> inputs =
         read.inputs().stream()
-            .map(
-                one ->
-                    variants.by().contains(one.name())
-                        ? one.withWords(variants.values(one.name(), new TreeMap<>()))
-                        : one)
+            .map(one ->
+                variants.by().contains(one.name())
+                    ? one.withWords(variants.values(one.name(), new TreeMap<>()))
+                    : one)
             .toList();
     return new ContractSchema(inputs, read.output(), read.outputs());
   }
@@ -194,10 +193,9 @@ public record ContractSchema(List<Input> inputs, ValueType output, List<Output> 
     return new ValueType.Structure(
         name,
         fields.stream()
-            .map(
-                one ->
-                    new ValueType.Field(
-                        one.name(), one.optional() ? new ValueType.Maybe(one.type()) : one.type()))
+            .map(one ->
+                new ValueType.Field(
+                    one.name(), one.optional() ? new ValueType.Maybe(one.type()) : one.type()))
             .toList());
   }
 

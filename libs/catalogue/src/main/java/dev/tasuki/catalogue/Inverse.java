@@ -102,9 +102,8 @@ public sealed interface Inverse {
     public SortedMap<String, Object> inputs(SortedMap<String, Object> ran) {
       SortedMap<String, Object> inputs = new TreeMap<>();
       constants.forEach((path, value) -> DottedPaths.put(inputs, path, value));
-      with.forEach(
-          (path, from) ->
-              DottedPaths.get(ran, from).ifPresent(value -> DottedPaths.put(inputs, path, value)));
+      with.forEach((path, from) ->
+          DottedPaths.get(ran, from).ifPresent(value -> DottedPaths.put(inputs, path, value)));
       return inputs;
     }
   }

@@ -166,11 +166,10 @@ public record Variants(List<String> by, VariantSource source, Optional<Open> ope
             known,
             beside(chosen),
             open.map(Open::otherwise)
-                .or(
-                    () ->
-                        source
-                            .lookUp(chosen)
-                            .filter(_ -> NearestName.of(value.get(), known).isEmpty())),
+                .or(() ->
+                    source
+                        .lookUp(chosen)
+                        .filter(_ -> NearestName.of(value.get(), known).isEmpty())),
             Optional.empty());
       }
       chosen.put(input, value.get());

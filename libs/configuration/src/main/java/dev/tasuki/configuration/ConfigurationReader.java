@@ -135,14 +135,13 @@ public final class ConfigurationReader {
     Optional<TasukiConfiguration> configuration =
         text.flatMap(source -> root(source, problems))
             .map(root -> EnvironmentOverrides.apply(root, environment, problems))
-            .flatMap(
-                root ->
-                    bind(
-                        root,
-                        folder == null ? file.toAbsolutePath() : folder,
-                        FileVersion.of(content, root),
-                        environment,
-                        problems));
+            .flatMap(root ->
+                bind(
+                    root,
+                    folder == null ? file.toAbsolutePath() : folder,
+                    FileVersion.of(content, root),
+                    environment,
+                    problems));
     configuration.map(TasukiConfiguration::live).ifPresent(parsed);
     return new Loaded(
         problems.hasErrors() ? Optional.empty() : configuration,
@@ -187,19 +186,16 @@ public final class ConfigurationReader {
             whole.entry("outbound").orElseThrow().value(),
             Text.of("subject.quoted", "outbound"),
             problems)
-        .map(
-            yaml ->
-                Binder.file(yaml, folder, in -> OutboundReader.outbound(in, environment))
-                    .settings())
+        .map(yaml ->
+            Binder.file(yaml, folder, in -> OutboundReader.outbound(in, environment)).settings())
         .filter(_ -> !problems.hasErrors())
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.CONFIGURATION_INVALID,
-                    Text.literal(
-                        new Loaded(Optional.empty(), problems.sorted(), Optional.empty())
-                            .text()
-                            .strip())));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.CONFIGURATION_INVALID,
+                Text.literal(
+                    new Loaded(Optional.empty(), problems.sorted(), Optional.empty())
+                        .text()
+                        .strip())));
   }
 
   /** An empty file is an empty mapping: all defaults. */
@@ -217,12 +213,9 @@ public final class ConfigurationReader {
       Map<String, String> variables,
       Problems problems) {
     return MappingReader.of(root, Text.literal("tasuki.yml"), problems)
-        .map(
-            yaml ->
-                Binder.file(
-                    yaml,
-                    folder,
-                    in -> configuration(in, Environments.of(root), version, variables)));
+        .map(yaml ->
+            Binder.file(
+                yaml, folder, in -> configuration(in, Environments.of(root), version, variables)));
   }
 
   private static TasukiConfiguration configuration(

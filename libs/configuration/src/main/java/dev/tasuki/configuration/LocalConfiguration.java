@@ -235,19 +235,18 @@ public final class LocalConfiguration {
       runners.put(place.key(), undeclared(place, environment));
     }
     team.runners()
-        .forEach(
-            (name, runner) ->
-                runners.put(
+        .forEach((name, runner) ->
+            runners.put(
+                name,
+                new Runner(
                     name,
-                    new Runner(
-                        name,
-                        runner.place(),
-                        runner.identities(),
-                        runner.secrets(),
-                        run.runbooks(),
-                        runner.targets(),
-                        List.of(),
-                        true)));
+                    runner.place(),
+                    runner.identities(),
+                    runner.secrets(),
+                    run.runbooks(),
+                    runner.targets(),
+                    List.of(),
+                    true)));
     return runners;
   }
 
@@ -256,11 +255,10 @@ public final class LocalConfiguration {
     SortedMap<String, RunnerSecret> secrets = new TreeMap<>();
     environment.keySet().stream()
         .filter(LocalRunner::holdsSecret)
-        .forEach(
-            name ->
-                secrets.put(
-                    LocalRunner.secretOf(name),
-                    new RunnerSecret.OnWorker(new SecretReference("env:" + name))));
+        .forEach(name ->
+            secrets.put(
+                LocalRunner.secretOf(name),
+                new RunnerSecret.OnWorker(new SecretReference("env:" + name))));
     List<String> names = List.copyOf(secrets.keySet());
     SortedMap<String, RunnerIdentity> identities = new TreeMap<>();
     for (boolean reads : List.of(false, true)) {

@@ -24,36 +24,31 @@ final class Removals {
     SortedMap<String, Member> members = new TreeMap<>();
     inForce
         .members()
-        .forEach(
-            (name, member) -> {
-              Member still = refused.members().get(name);
-              if (still != null) {
-                members.put(
+        .forEach((name, member) -> {
+          Member still = refused.members().get(name);
+          if (still != null) {
+            members.put(
+                name,
+                new Member(
                     name,
-                    new Member(
-                        name,
-                        member
-                            .slackUser()
-                            .filter(user -> still.slackUser().equals(Optional.of(user))),
-                        member.tokens().stream().filter(still.tokens()::contains).toList(),
-                        member.substitute(),
-                        member.contact()));
-              }
-            });
+                    member.slackUser().filter(user -> still.slackUser().equals(Optional.of(user))),
+                    member.tokens().stream().filter(still.tokens()::contains).toList(),
+                    member.substitute(),
+                    member.contact()));
+          }
+        });
     SortedMap<String, Group> groups = new TreeMap<>();
     inForce
         .groups()
-        .forEach(
-            (name, group) -> {
-              List<String> listed = refused.groups().getOrDefault(name, group).members();
-              List<String> left =
-                  group.members().stream()
-                      .filter(member -> members.containsKey(member) && listed.contains(member))
-                      .toList();
-              groups.put(
-                  name,
-                  new Group(name, left, group.escalatesTo(), group.pager(), group.slackGroup()));
-            });
+        .forEach((name, group) -> {
+          List<String> listed = refused.groups().getOrDefault(name, group).members();
+          List<String> left =
+              group.members().stream()
+                  .filter(member -> members.containsKey(member) && listed.contains(member))
+                  .toList();
+          groups.put(
+              name, new Group(name, left, group.escalatesTo(), group.pager(), group.slackGroup()));
+        });
     return new People(members, groups, inForce.roles(), inForce.duty());
   }
 }

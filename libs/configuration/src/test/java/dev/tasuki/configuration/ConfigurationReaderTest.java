@@ -68,20 +68,18 @@ class ConfigurationReaderTest {
     TasukiConfiguration read = loaded.configuration().orElseThrow();
     assertThat(read.temporal()).isEqualTo(new TemporalSettings("temporal.internal:7233", "tasuki"));
     assertThat(read.clusters().get("prod-a"))
-        .satisfies(
-            cluster -> {
-              assertThat(cluster.access().login())
-                  .isEqualTo(
-                      new Login.Kubeconfig(
-                          List.of(folder.resolve("secrets/prod-a.yml")),
-                          Optional.of("prod-a-reads")));
-              assertThat(cluster.change().orElseThrow().login())
-                  .isEqualTo(
-                      new Login.Kubeconfig(
-                          List.of(folder.resolve("secrets/prod-a.yml")),
-                          Optional.of("prod-a-changes")));
-              assertThat(cluster.owner()).isEqualTo("@platform-sre");
-            });
+        .satisfies(cluster -> {
+          assertThat(cluster.access().login())
+              .isEqualTo(
+                  new Login.Kubeconfig(
+                      List.of(folder.resolve("secrets/prod-a.yml")), Optional.of("prod-a-reads")));
+          assertThat(cluster.change().orElseThrow().login())
+              .isEqualTo(
+                  new Login.Kubeconfig(
+                      List.of(folder.resolve("secrets/prod-a.yml")),
+                      Optional.of("prod-a-changes")));
+          assertThat(cluster.owner()).isEqualTo("@platform-sre");
+        });
     assertThat(read.people().groupsOf("ben", Instant.parse("2026-11-28T00:00:00Z")))
         .containsExactly("@platform-sre");
     assertThat(read.people().groups().values())
@@ -94,11 +92,10 @@ class ConfigurationReaderTest {
         .containsExactly(tuple("helm", List.of("helm"), false), tuple("tools", List.of(), true));
     assertThat(read.pods().commands().values())
         .singleElement()
-        .satisfies(
-            command -> {
-              assertThat(command.safe()).isTrue();
-              assertThat(command.fits(List.of("-h", "/data"))).isTrue();
-            });
+        .satisfies(command -> {
+          assertThat(command.safe()).isTrue();
+          assertThat(command.fits(List.of("-h", "/data"))).isTrue();
+        });
     assertThat(read.freezes()).containsOnlyKeys("friday-night", "year-end");
     assertThat(read.freezes().values())
         .extracting(Freeze::approvers)
@@ -198,12 +195,12 @@ class ConfigurationReaderTest {
     TasukiConfiguration read =
         valid(
             """
-                people:
-                  members:
-                    aiko: { substitute: { by: ben, until: 2026-12-05 } }
-                    ben: {}
-                  groups: { "@dba": [aiko], "@sre": [ben] }
-                """);
+            people:
+              members:
+                aiko: { substitute: { by: ben, until: 2026-12-05 } }
+                ben: {}
+              groups: { "@dba": [aiko], "@sre": [ben] }
+            """);
     assertThat(read.people().groupsOf("ben", Instant.parse("2026-12-04T00:00:00Z")))
         .containsExactly("@dba", "@sre");
     assertThat(read.people().groupsOf("ben", Instant.parse("2026-12-05T00:00:00Z")))

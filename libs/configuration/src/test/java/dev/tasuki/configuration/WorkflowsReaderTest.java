@@ -63,20 +63,20 @@ final class WorkflowsReaderTest {
       delimiter = '|',
       textBlock =
           """
-      namespace: default, risk: read | is Tasuki's own
-      namespace: billing | "risk"
-      namespace: billing, risk: read, undo: billing.refill | cannot have an undo
-      inputs: { key: list of secret } | cannot take or return a secret
-      inputs: { n: integer } | "integer" is no type
-      inputs: { n: { type: int } } | must be the name of a type
-      outputs: { a.b: int } | is no field name
-      inputs: { a: int, b: int }, arguments: [a, a] | exactly once
-      outputs: { a: int }, result: int | cannot have both
-      timeout: 31d | between 1s and 30d
-      targets: [] | "targets"
-      targets: [nowhere] | "nowhere"
-      temporal: { tls: true } | "address"
-      """)
+          namespace: default, risk: read | is Tasuki's own
+          namespace: billing | "risk"
+          namespace: billing, risk: read, undo: billing.refill | cannot have an undo
+          inputs: { key: list of secret } | cannot take or return a secret
+          inputs: { n: integer } | "integer" is no type
+          inputs: { n: { type: int } } | must be the name of a type
+          outputs: { a.b: int } | is no field name
+          inputs: { a: int, b: int }, arguments: [a, a] | exactly once
+          outputs: { a: int }, result: int | cannot have both
+          timeout: 31d | between 1s and 30d
+          targets: [] | "targets"
+          targets: [nowhere] | "nowhere"
+          temporal: { tls: true } | "address"
+          """)
   void aMistakeIsNamed(String keys, String message) {
     Loaded loaded = read(keys.startsWith("namespace") ? keys : USUAL + keys);
     assertThat(loaded.configuration()).isEmpty();

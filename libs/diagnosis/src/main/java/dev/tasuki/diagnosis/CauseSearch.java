@@ -223,10 +223,8 @@ final class CauseSearch {
     boolean nothingServes = backends(caller, call).stream().allMatch(one -> one.ready().isEmpty());
     boolean waits =
         errors.stream()
-            .anyMatch(
-                error ->
-                    error.kind().unanswered()
-                        || error.known().filter(KnownError::symptom).isPresent());
+            .anyMatch(error ->
+                error.kind().unanswered() || error.known().filter(KnownError::symptom).isPresent());
     return waits
         && (nothingServes || deeper.stream().anyMatch(cause -> !cause.suspect.error().isEmpty()));
   }
@@ -243,10 +241,9 @@ final class CauseSearch {
     Optional<Suspect> known = TableErrors.ofCall(situation, caller, call).filter(this::stands);
     boolean beforeTheBackend =
         known
-            .filter(
-                one ->
-                    !one.isVague()
-                        && (one.kind() == CauseKind.REQUEST || one.kind() == CauseKind.CERTIFICATE))
+            .filter(one ->
+                !one.isVague()
+                    && (one.kind() == CauseKind.REQUEST || one.kind() == CauseKind.CERTIFICATE))
             .isPresent();
     if (depth < 0 || (!deeper.isEmpty() && !beforeTheBackend)) {
       return deeper;
@@ -257,16 +254,15 @@ final class CauseSearch {
     List<FoundCause> changes =
         backends(caller, call).stream()
             .filter(finished::contains)
-            .flatMap(
-                backend ->
-                    ErrorsRemain.check(
-                        new ErrorEvidence(
-                            situation,
-                            backend,
-                            List.of(),
-                            situation.otherErrors(backend),
-                            List.of(call)))
-                        .stream())
+            .flatMap(backend ->
+                ErrorsRemain.check(
+                    new ErrorEvidence(
+                        situation,
+                        backend,
+                        List.of(),
+                        situation.otherErrors(backend),
+                        List.of(call)))
+                    .stream())
             .filter(this::stands)
             .map(suspect -> add(suspect, depth + 1))
             .toList();
@@ -350,11 +346,10 @@ final class CauseSearch {
     Optional<Suspect> better =
         peers
             .flatMap(one -> one.suspect(failure.get()))
-            .or(
-                () ->
-                    known.isEmpty() && own.isASymptom()
-                        ? new NewErrors(situation).behind(failure.get(), own.summary())
-                        : Optional.empty());
+            .or(() ->
+                known.isEmpty() && own.isASymptom()
+                    ? new NewErrors(situation).behind(failure.get(), own.summary())
+                    : Optional.empty());
     if (better.isEmpty()) {
       peers.ifPresent(
           one -> (known.isEmpty() ? own : known.getFirst().suspect).because(one.text()));

@@ -45,17 +45,15 @@ final class CustomResourceReads {
     situation
         .cluster()
         .all(Read.CustomKinds.KIND)
-        .filter(
-            kind ->
-                likely.test(kind.text("/name")) || (all && kind.at("/hasStatus").asBoolean(true)))
-        .map(
-            kind ->
-                new Read.Custom(
-                    kind.text("/group"),
-                    kind.text("/version"),
-                    kind.text("/plural"),
-                    kind.text("/name"),
-                    situation.namespace()))
+        .filter(kind ->
+            likely.test(kind.text("/name")) || (all && kind.at("/hasStatus").asBoolean(true)))
+        .map(kind ->
+            new Read.Custom(
+                kind.text("/group"),
+                kind.text("/version"),
+                kind.text("/plural"),
+                kind.text("/name"),
+                situation.namespace()))
         .filter(read -> !keys.contains(read.key()))
         .sorted(Comparator.comparing(read -> !likely.test(read.name())))
         .limit(KINDS)
@@ -68,11 +66,10 @@ final class CustomResourceReads {
     Stream<String> owners =
         (situation.isOfWholeNamespace() ? situation.workloads() : situation.examined())
             .stream()
-                .flatMap(
-                    one ->
-                        Stream.concat(
-                            Stream.of(one.resource()),
-                            situation.controllers().of(one).map(CustomResource::resource)))
+                .flatMap(one ->
+                    Stream.concat(
+                        Stream.of(one.resource()),
+                        situation.controllers().of(one).map(CustomResource::resource)))
                 .map(one -> one.inferred() ? one.id() : one.owner());
     Stream<String> ofEvents =
         situation

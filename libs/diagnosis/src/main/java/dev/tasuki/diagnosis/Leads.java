@@ -99,11 +99,10 @@ record Leads(Situation situation, Cluster cluster, CauseSearch search, Set<Strin
 
   private Stream<Seen> unusableRows() {
     return situation.knowledge().mistakes().stream()
-        .map(
-            one ->
-                new Seen(
-                    one.source(),
-                    Text.of("diagnosis.rows-unusable", one.file(), one.source(), one.why())));
+        .map(one ->
+            new Seen(
+                one.source(),
+                Text.of("diagnosis.rows-unusable", one.file(), one.source(), one.why())));
   }
 
   /** Those that began last come first. */

@@ -57,10 +57,9 @@ record MeasuredCauses(
     Workload workload = suspect.workload().orElseThrow();
     List<FoundCause> causes =
         found.values().stream()
-            .filter(
-                one ->
-                    causesOf(workload).contains(one)
-                        || one.suspect.workload().equals(suspect.workload()))
+            .filter(one ->
+                causesOf(workload).contains(one)
+                    || one.suspect.workload().equals(suspect.workload()))
             .filter(one -> !one.isVague() && !AHEAD.contains(one.suspect.kind()))
             .toList();
     causes.forEach(cause -> cause.symptoms.add(queue.trend().text()));
@@ -99,11 +98,10 @@ record MeasuredCauses(
   private boolean hasANamedCause(Workload workload) {
     return causesOf(workload).stream()
         .map(cause -> cause.suspect)
-        .anyMatch(
-            one ->
-                one.isVague()
-                    ? one.kind() == CauseKind.DEPENDENCY && !one.object().startsWith("Service/")
-                    : !isALateProbe(one));
+        .anyMatch(one ->
+            one.isVague()
+                ? one.kind() == CauseKind.DEPENDENCY && !one.object().startsWith("Service/")
+                : !isALateProbe(one));
   }
 
   private static boolean isALateProbe(Suspect suspect) {

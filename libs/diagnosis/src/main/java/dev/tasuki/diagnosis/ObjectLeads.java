@@ -17,11 +17,10 @@ final class ObjectLeads {
             .filter(_ -> !situation.subject().wide())
             .flatMap(situation.controllers()::of)
             .distinct()
-            .flatMap(
-                one ->
-                    ControllerFails.report(one)
-                        .map(text -> new Leads.Seen(one.resource(), text))
-                        .stream());
+            .flatMap(one ->
+                ControllerFails.report(one)
+                    .map(text -> new Leads.Seen(one.resource(), text))
+                    .stream());
     Stream<Leads.Seen> schedules =
         ScheduleSwitchedOff.all(situation)
             .map(one -> new Leads.Seen(one, ScheduleSwitchedOff.summary(situation, one)));

@@ -91,9 +91,8 @@ public final class Reads {
     situation.calls().stream()
         .filter(call -> call.address().maybeInCluster())
         .sorted(Comparator.comparing(call -> !call.fails()))
-        .flatMap(
-            call ->
-                call.caller().map(caller -> call.address().namespace(caller.namespace())).stream())
+        .flatMap(call ->
+            call.caller().map(caller -> call.address().namespace(caller.namespace())).stream())
         .filter(
             namespace -> !namespace.equals(home) && namespace.matches("[a-z0-9][-a-z0-9]{0,62}"))
         .distinct()

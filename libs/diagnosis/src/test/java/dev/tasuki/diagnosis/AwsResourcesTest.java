@@ -38,12 +38,11 @@ class AwsResourcesTest {
   void anErrorLinePointsAtTheResourceThatItNames(String name, String expected) {
     assertThat(in(Recordings.logging(healthy, "", "ERROR request failed: " + name)))
         .singleElement()
-        .satisfies(
-            one -> {
-              assertThat((one.type() + " " + one.id() + " " + one.region()).strip())
-                  .isEqualTo(expected);
-              assertThat(one.error()).contains("request failed");
-            });
+        .satisfies(one -> {
+          assertThat((one.type() + " " + one.id() + " " + one.region()).strip())
+              .isEqualTo(expected);
+          assertThat(one.error()).contains("request failed");
+        });
   }
 
   @Test

@@ -13,7 +13,8 @@ final class BudgetTest {
     String fields =
         """
         "spec":{"minAvailable":%1$d,"selector":{"matchLabels":{"app":"%2$s"}}},
-        "status":{"desiredHealthy":%1$d,"expectedPods":%3$d,"currentHealthy":%4$d}"""
+        "status":{"desiredHealthy":%1$d,"expectedPods":%3$d,"currentHealthy":%4$d}\
+        """
             .formatted(required, app, expected, healthy);
     Snapshot snapshot =
         Recordings.adding(Recordings.of(recording), "PodDisruptionBudget", "db", fields);

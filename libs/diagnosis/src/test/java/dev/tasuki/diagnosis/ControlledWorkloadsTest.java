@@ -32,8 +32,9 @@ class ControlledWorkloadsTest {
         .with(
             "Rollout.argoproj.io/api",
             """
-  spec: {workloadRef: {kind: Deployment, name: api}},
-  status: {phase: Paused, conditions: [{type: Healthy, status: 'False', reason: RolloutHealthy}]}""");
+            spec: {workloadRef: {kind: Deployment, name: api}},
+            status: {phase: Paused, conditions: [{type: Healthy, status: 'False', reason: RolloutHealthy}]}\
+            """);
     assertThat(cluster.causes(of)).isEmpty();
     cluster.crashing("api");
     assertThat(cluster.causes(of)).containsExactly("crash Rollout/api manual");

@@ -29,16 +29,16 @@ class DiagnosisTest {
       quoteCharacter = '`',
       textBlock =
           """
-      Go#level=error msg="dial tcp: lookup db on 10.96.0.10:53: no such host" caller=main.go:41
-      Java#2026-01-05 12:30:01 ERROR c.e.Orders - java.net.UnknownHostException: db: Name or service not known
-      Python#requests.exceptions.ConnectionError: HTTPConnectionPool(host='db', port=5432): Max retries exceeded ([Errno -2] Name or service not known)
-      Python without a host#socket.gaierror: [Errno -2] Name or service not known
-      Node#Error: getaddrinfo ENOTFOUND db
-      nginx#2026/01/05 12:30:01 [emerg] 1: host not found in upstream "db:5432" in /etc/nginx/conf.d/default.conf:12
-      gRPC#rpc error: code = Unavailable desc = DNS resolution failed for db:5432
-      curl#curl: (6) Could not resolve host: db
-      libpq#could not translate host name "db" to address: Name or service not known
-      """)
+          Go#level=error msg="dial tcp: lookup db on 10.96.0.10:53: no such host" caller=main.go:41
+          Java#2026-01-05 12:30:01 ERROR c.e.Orders - java.net.UnknownHostException: db: Name or service not known
+          Python#requests.exceptions.ConnectionError: HTTPConnectionPool(host='db', port=5432): Max retries exceeded ([Errno -2] Name or service not known)
+          Python without a host#socket.gaierror: [Errno -2] Name or service not known
+          Node#Error: getaddrinfo ENOTFOUND db
+          nginx#2026/01/05 12:30:01 [emerg] 1: host not found in upstream "db:5432" in /etc/nginx/conf.d/default.conf:12
+          gRPC#rpc error: code = Unavailable desc = DNS resolution failed for db:5432
+          curl#curl: (6) Could not resolve host: db
+          libpq#could not translate host name "db" to address: Name or service not known
+          """)
   void aNameThatIsNotFoundIsUnderstoodFromAnyRuntime(String runtime, String line) {
     assertThat(
             Recordings.causes(
@@ -53,14 +53,14 @@ class DiagnosisTest {
       quoteCharacter = '`',
       textBlock =
           """
-      Go#Get "http://db:5432/orders": dial tcp $IP:5432: connect: connection refused
-      Java#io.netty.channel.AbstractChannel$AnnotatedConnectException: Connection refused: db/$IP:5432
-      Node#Error: connect ECONNREFUSED $IP:5432
-      nginx#[error] 7: *1 connect() failed (111: Connection refused) while connecting to upstream, client: 10.0.0.9, upstream: "http://$IP:5432/", host: "shop.example"
-      Envoy#"GET /orders HTTP/1.1" 503 UF upstream_reset_before_response_started{connection_failure,delayed_connect_error:_111} outbound|5432||db.$NS.svc.cluster.local
-      gRPC#StatusCode.UNAVAILABLE failed to connect to all addresses; last error: UNKNOWN: ipv4:$IP:5432: Failed to connect to remote host
-      curl#curl: (7) Failed to connect to db port 5432 after 2 ms: Couldn't connect to server
-      """)
+          Go#Get "http://db:5432/orders": dial tcp $IP:5432: connect: connection refused
+          Java#io.netty.channel.AbstractChannel$AnnotatedConnectException: Connection refused: db/$IP:5432
+          Node#Error: connect ECONNREFUSED $IP:5432
+          nginx#[error] 7: *1 connect() failed (111: Connection refused) while connecting to upstream, client: 10.0.0.9, upstream: "http://$IP:5432/", host: "shop.example"
+          Envoy#"GET /orders HTTP/1.1" 503 UF upstream_reset_before_response_started{connection_failure,delayed_connect_error:_111} outbound|5432||db.$NS.svc.cluster.local
+          gRPC#StatusCode.UNAVAILABLE failed to connect to all addresses; last error: UNKNOWN: ipv4:$IP:5432: Failed to connect to remote host
+          curl#curl: (7) Failed to connect to db port 5432 after 2 ms: Couldn't connect to server
+          """)
   void aRefusedConnectionIsTiedToItsServiceFromAnyRuntime(String runtime, String line) {
     Snapshot broken = Recordings.of("target-port.broken");
     String namespace = broken.asked().namespace();
@@ -75,10 +75,8 @@ class DiagnosisTest {
     assertThat(Diagnoser.of(Recordings.logging(broken, "web", logged)).causes())
         .as(runtime)
         .singleElement()
-        .satisfies(
-            cause ->
-                assertThat(cause.symptoms().getFirst().english())
-                    .contains(logged.substring(0, 20)));
+        .satisfies(cause ->
+            assertThat(cause.symptoms().getFirst().english()).contains(logged.substring(0, 20)));
   }
 
   @Test
@@ -135,8 +133,9 @@ class DiagnosisTest {
 
   private static String node(String name, String condition, String status) {
     return """
-        {"kind":"Node","metadata":{"name":"%s","labels":{"kubernetes.io/hostname":"%1$s"}},"spec":{},
-         "status":{"conditions":[{"type":"%s","status":"%s","lastTransitionTime":"2026-01-05T09:00:00Z"}]}}"""
+    {"kind":"Node","metadata":{"name":"%s","labels":{"kubernetes.io/hostname":"%1$s"}},"spec":{},
+     "status":{"conditions":[{"type":"%s","status":"%s","lastTransitionTime":"2026-01-05T09:00:00Z"}]}}\
+    """
         .formatted(name, condition, status);
   }
 

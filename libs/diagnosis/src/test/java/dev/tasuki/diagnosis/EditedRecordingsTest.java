@@ -98,9 +98,10 @@ class EditedRecordingsTest {
                 "HorizontalPodAutoscaler",
                 "db",
                 """
-        "spec":{"scaleTargetRef":{"kind":"Deployment","name":"db"},"minReplicas":1,"maxReplicas":3,
-          "metrics":[{"type":"Resource","resource":{"name":"cpu","target":{"type":"Utilization","averageUtilization":%d}}}]},
-        "status":{"desiredReplicas":%d,"conditions":[{"type":"%s","status":"%s","reason":"%s"}]}"""
+                "spec":{"scaleTargetRef":{"kind":"Deployment","name":"db"},"minReplicas":1,"maxReplicas":3,
+                  "metrics":[{"type":"Resource","resource":{"name":"cpu","target":{"type":"Utilization","averageUtilization":%d}}}]},
+                "status":{"desiredReplicas":%d,"conditions":[{"type":"%s","status":"%s","reason":"%s"}]}\
+                """
                     .formatted(percent, desired, type, status, reason)),
             "HorizontalPodAutoscaler/db",
             scaler ->
@@ -117,14 +118,16 @@ class EditedRecordingsTest {
             "PodDisruptionBudget",
             "db",
             """
-        "spec":{"minAvailable":%d,"selector":{"matchLabels":{"app":"db"}}},
-        "status":{"currentHealthy":1,"desiredHealthy":%1$d,"disruptionsAllowed":%d,"expectedPods":1}"""
+            "spec":{"minAvailable":%d,"selector":{"matchLabels":{"app":"db"}}},
+            "status":{"currentHealthy":1,"desiredHealthy":%1$d,"disruptionsAllowed":%d,"expectedPods":1}\
+            """
                 .formatted(required, 1 - required));
     assertThat(Reads.next(snapshot).contains(new Read.One("Node", "", "n2")))
         .isEqualTo(required == 1);
     String node =
         """
-        {"kind":"Node","metadata":{"name":"n2"},"spec":{"unschedulable":%s},"status":{"conditions":[{"type":"Ready","status":"True"}]}}"""
+        {"kind":"Node","metadata":{"name":"n2"},"spec":{"unschedulable":%s},"status":{"conditions":[{"type":"Ready","status":"True"}]}}\
+        """
             .formatted(cordoned);
     assertThat(String.join(", ", causes(Recordings.with(snapshot, node)))).isEqualTo(cause);
   }

@@ -17,10 +17,11 @@ class FailedPodsTest {
         .with(
             "Pod/" + name,
             """
-  spec: {nodeName: a, restartPolicy: Never, containers: [{name: main}, {name: push}]},
-  status: {phase: Failed, containerStatuses: [
-    {name: main, state: {terminated: {exitCode: 3, finishedAt: AGO_%dS}}},
-    {name: push, state: {terminated: {exitCode: 1, finishedAt: AGO_%dS}}}]}""",
+            spec: {nodeName: a, restartPolicy: Never, containers: [{name: main}, {name: push}]},
+            status: {phase: Failed, containerStatuses: [
+              {name: main, state: {terminated: {exitCode: 3, finishedAt: AGO_%dS}}},
+              {name: push, state: {terminated: {exitCode: 1, finishedAt: AGO_%dS}}}]}\
+            """,
             seconds + 1,
             seconds);
   }

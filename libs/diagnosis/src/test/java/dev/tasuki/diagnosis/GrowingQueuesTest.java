@@ -78,18 +78,16 @@ final class GrowingQueuesTest {
     expect(shop -> readByPayments(shop, _ -> 50_000));
     expect(shop -> readByPayments(shop, ago -> 900 * Math.max(0, 1 - ago)));
     expect(shop -> readByPayments(shop, ago -> 200 * (8 - ago % 8)));
-    expect(
-        shop ->
-            readByPayments(shop, ago -> ago > 1 ? 200 * Math.max(0, 20 - ago) : 3400 + 400 * ago));
+    expect(shop ->
+        readByPayments(shop, ago -> ago > 1 ? 200 * Math.max(0, 20 - ago) : 3400 + 400 * ago));
   }
 
   @Test
   void aQueueThatNobodyShouldReadOrThatIsAnothersIsNoHarm() {
     expect(shop -> queue(shop, "invoices.dlq", GrowingQueuesTest::grows));
-    expect(
-        shop ->
-            queue(shop, "audit", GrowingQueuesTest::grows)
-                .with(Signal.CONSUMERS, "redis", "audit", _ -> 0));
+    expect(shop ->
+        queue(shop, "audit", GrowingQueuesTest::grows)
+            .with(Signal.CONSUMERS, "redis", "audit", _ -> 0));
     expect(shop -> readByPayments(shop, GrowingQueuesTest::grows).asking("Deployment/cart"));
   }
 }

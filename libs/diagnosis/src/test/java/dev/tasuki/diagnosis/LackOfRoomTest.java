@@ -24,8 +24,9 @@ class LackOfRoomTest {
         .running(
             "store",
             """
-  containers: [{name: main, volumeMounts: [{name: d, mountPath: /data}, {name: c, mountPath: /data/cache}]}],
-  volumes: [{name: d, persistentVolumeClaim: {claimName: data}}, {name: c, emptyDir: {}}]""");
+            containers: [{name: main, volumeMounts: [{name: d, mountPath: /data}, {name: c, mountPath: /data/cache}]}],
+            volumes: [{name: d, persistentVolumeClaim: {claimName: data}}, {name: c, emptyDir: {}}]\
+            """);
     assertThat(cluster.causes("")).isEmpty();
     cluster.logging("store", "ERROR " + doing + ": no space left on device");
     assertThat(cluster.causes("").contains(grow)).isEqualTo(ofClaim);
@@ -39,8 +40,9 @@ class LackOfRoomTest {
         .with(
             "Pod/" + name,
             """
-  spec: {containers: [{name: main, resources: {requests: {cpu: '9', memory: 90Gi}}}]},
-  status: {phase: Pending, conditions: [{type: PodScheduled, status: 'False', message: "0/1 nodes are available: %s."}]}""",
+            spec: {containers: [{name: main, resources: {requests: {cpu: '9', memory: 90Gi}}}]},
+            status: {phase: Pending, conditions: [{type: PodScheduled, status: 'False', message: "0/1 nodes are available: %s."}]}\
+            """,
             why);
   }
 

@@ -14,12 +14,12 @@ class LastMessageTest {
         .crashes(
             "web",
             """
-        INFO reading the settings
-        The spool folder belongs to another account.
-        Change its owner, or start the daemon
-        under that account. The handbook
-        has the details.
-        """);
+            INFO reading the settings
+            The spool folder belongs to another account.
+            Change its owner, or start the daemon
+            under that account. The handbook
+            has the details.
+            """);
 
     assertThat(story.finding())
         .contains("\"The spool folder belongs to another account. / Change", "has the details.\"");

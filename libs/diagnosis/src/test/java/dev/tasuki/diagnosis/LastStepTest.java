@@ -60,12 +60,12 @@ class LastStepTest {
       quoteCharacter = '`',
       textBlock =
           """
-   HTTPRoute.gateway.networking.k8s.io|'rules':[{'backendRefs':[{'name':'api','port':8000}]}]|false
-   HTTPRoute.gateway.networking.k8s.io|'rules':[{'backendRefs':[{'name':'api','port':8080}]}]|true
-   HTTPRoute.gateway.networking.k8s.io|'rules':[{'backendRefs':[{'name':'canary','port':80,'weight':0}]}]|false
-   VirtualService.networking.istio.io|'http':[{'route':[{'destination':{'host':'apii'}}]}]|true
-   VirtualService.networking.istio.io|'http':[{'route':[{'destination':{'host':'api'},'weight':100},{'destination':{'host':'canary'}}]}]|false
-   """)
+          HTTPRoute.gateway.networking.k8s.io|'rules':[{'backendRefs':[{'name':'api','port':8000}]}]|false
+          HTTPRoute.gateway.networking.k8s.io|'rules':[{'backendRefs':[{'name':'api','port':8080}]}]|true
+          HTTPRoute.gateway.networking.k8s.io|'rules':[{'backendRefs':[{'name':'canary','port':80,'weight':0}]}]|false
+          VirtualService.networking.istio.io|'http':[{'route':[{'destination':{'host':'apii'}}]}]|true
+          VirtualService.networking.istio.io|'http':[{'route':[{'destination':{'host':'api'},'weight':100},{'destination':{'host':'canary'}}]}]|false
+          """)
   void aRouteThatLeadsNowhereIsACause(String kind, String spec, boolean broken) {
     assertThat(Recordings.causes(adding(HEALTHY, kind, "r", "'spec':{" + spec + "}")))
         .isEqualTo(broken ? List.of("ingress " + kind + "/r manual") : List.of());
@@ -159,13 +159,13 @@ class LastStepTest {
       quoteCharacter = '`',
       textBlock =
           """
-   'accessModes':['ReadWriteMany']|Available|access-mode
-   'resources':{'requests':{'storage':'5Gi'}}|Available|capacity
-   'selector':{'matchLabels':{'disk':'ssd'}}|Available|selector
-   'storageClassName':'fast'|Available|storage-class
-   'accessModes':['ReadWriteOnce']|Released|taken
-   'accessModes':['ReadWriteOnce']|Available|``
-   """)
+          'accessModes':['ReadWriteMany']|Available|access-mode
+          'resources':{'requests':{'storage':'5Gi'}}|Available|capacity
+          'selector':{'matchLabels':{'disk':'ssd'}}|Available|selector
+          'storageClassName':'fast'|Available|storage-class
+          'accessModes':['ReadWriteOnce']|Released|taken
+          'accessModes':['ReadWriteOnce']|Available|``
+          """)
   void anUnboundClaimIsComparedWithTheVolumes(String spec, String phase, String reason) {
     Snapshot pending =
         Recordings.setting(
@@ -208,11 +208,11 @@ class LastStepTest {
       delimiter = '|',
       textBlock =
           """
-   HTTP probe failed with statuscode: 404|path
-   HTTP probe failed with statuscode: 503|unhealthy
-   net/http: HTTP/1.x transport connection broken: malformed HTTP response|protocol
-   http: server gave HTTP response to HTTPS client|protocol
-   """)
+          HTTP probe failed with statuscode: 404|path
+          HTTP probe failed with statuscode: 503|unhealthy
+          net/http: HTTP/1.x transport connection broken: malformed HTTP response|protocol
+          http: server gave HTTP response to HTTPS client|protocol
+          """)
   void whatIsWrongWithAProbeIsNamed(String said, String reason) {
     Snapshot snapshot = Recordings.of("readiness-probe.broken");
     for (ApiObject event :

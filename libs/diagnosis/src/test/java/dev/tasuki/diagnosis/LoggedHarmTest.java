@@ -61,11 +61,11 @@ final class LoggedHarmTest {
       delimiter = '#',
       textBlock =
           """
-    WARN parcel 17 was rejected by the sorter # errors
-    ERROR the sorter is out of trays # errors
-    ERROR Timeout waiting for the sorter # dependency
-    ERROR worker pool exhausted (8/8) # connection-limit
-    """)
+          WARN parcel 17 was rejected by the sorter # errors
+          ERROR the sorter is out of trays # errors
+          ERROR Timeout waiting for the sorter # dependency
+          ERROR worker pool exhausted (8/8) # connection-limit
+          """)
   void thousandsOfNewFailuresAreHarmWhateverTheirWording(String line, String kind) {
     served("web");
     write("web", ONSET, NOW, 4, line);

@@ -37,13 +37,12 @@ final class MeasuredShop {
         .entrySet()
         .stream()
         .sorted(Map.Entry.comparingByKey())
-        .forEach(
-            one -> {
-              with(Signal.LATENCY, one.getKey(), _ -> one.getValue());
-              with(Signal.REQUESTS, one.getKey(), _ -> 10);
-              with(Signal.ERRORS, one.getKey(), _ -> .002);
-              with(Signal.THROTTLED, one.getKey(), _ -> .05);
-            });
+        .forEach(one -> {
+          with(Signal.LATENCY, one.getKey(), _ -> one.getValue());
+          with(Signal.REQUESTS, one.getKey(), _ -> 10);
+          with(Signal.ERRORS, one.getKey(), _ -> .002);
+          with(Signal.THROTTLED, one.getKey(), _ -> .05);
+        });
   }
 
   /** Values by the minutes before now. */

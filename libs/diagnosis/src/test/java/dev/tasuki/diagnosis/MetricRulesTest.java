@@ -58,9 +58,8 @@ final class MetricRulesTest {
     expect(shop -> shop.with(LATENCY, "api", ago -> ago < 1 && ago > .6 ? 3 : .04));
     expect(shop -> shop.with(LATENCY, "api", ago -> ago % 8 < 2 ? 1 : .04));
     expect(shop -> shop.with(LATENCY, "api", ago -> ago < 4 && ago > 1 ? Double.NaN : .04));
-    expect(
-        shop ->
-            shop.with(REQUESTS, "api", step(10, 5, 30)).with(LATENCY, "api", step(.04, 5, .09)));
+    expect(shop ->
+        shop.with(REQUESTS, "api", step(10, 5, 30)).with(LATENCY, "api", step(.04, 5, .09)));
     expect(shop -> shop.slow(2, "api").with(REQUESTS, "api", _ -> .02));
     expect(shop -> shop.with(LATENCY, "api", ago -> ago < 12 && ago > 6 ? 2 : .04));
   }
@@ -87,11 +86,10 @@ final class MetricRulesTest {
         .extracting(KeptSeries::object)
         .containsExactly("Deployment/web", "Deployment/inventory");
     assertThat(found.series())
-        .allSatisfy(
-            one -> {
-              assertThat(one.points()).hasSizeBetween(20, 40);
-              assertThat(one.since()).isEqualTo(NOW.minusSeconds(300));
-            });
+        .allSatisfy(one -> {
+          assertThat(one.points()).hasSizeBetween(20, 40);
+          assertThat(one.since()).isEqualTo(NOW.minusSeconds(300));
+        });
     assertThat(found.missingSignals()).contains("retransmits").doesNotContain("latency");
   }
 
@@ -109,11 +107,10 @@ final class MetricRulesTest {
   void aReleaseIsBlamedIfTheSlownessOutlastsItsStart() {
     expect(shop -> shop.released("api", 5).slow(1, "api", "web"), "slow Deployment/api roll-back");
     expect(shop -> shop.released("api", 20).slow(1, "api", "web"), "slow Deployment/api manual");
-    expect(
-        shop ->
-            shop.released("api", 2)
-                .with(LATENCY, "api", ago -> ago <= 2 && ago > .5 ? 1 : .04)
-                .with(THROTTLED, "api", ago -> ago <= 2 && ago > .5 ? .9 : .05));
+    expect(shop ->
+        shop.released("api", 2)
+            .with(LATENCY, "api", ago -> ago <= 2 && ago > .5 ? 1 : .04)
+            .with(THROTTLED, "api", ago -> ago <= 2 && ago > .5 ? .9 : .05));
     expect(
         shop -> shop.released("cart", 5).with(ERRORS, "cart", step(0, 5, .4)),
         "release Deployment/cart roll-back");
@@ -151,10 +148,9 @@ final class MetricRulesTest {
     assertThat(found.causes()).isEmpty();
     assertThat(found.leads())
         .singleElement()
-        .satisfies(
-            lead ->
-                assertThat(lead.summary().english())
-                    .contains("CPU throttling", "Deployment/inventory"));
+        .satisfies(lead ->
+            assertThat(lead.summary().english())
+                .contains("CPU throttling", "Deployment/inventory"));
   }
 
   @Test
@@ -246,13 +242,10 @@ final class MetricRulesTest {
     expect(
         shop -> shop.with(MEMORY, "api", ago -> MI * (340 - 3 * ago)),
         "memory-leak Deployment/api manual");
-    expect(
-        shop ->
-            shop.released("api", 20)
-                .with(
-                    MEMORY,
-                    "api",
-                    ago -> MI * (ago > 20 ? 90 : 300 - 210 * Math.exp((ago - 20) / 3))));
+    expect(shop ->
+        shop.released("api", 20)
+            .with(
+                MEMORY, "api", ago -> MI * (ago > 20 ? 90 : 300 - 210 * Math.exp((ago - 20) / 3))));
     expect(shop -> shop.with(MEMORY, "api", step(100 * MI, 6, 350 * MI)));
     expect(shop -> shop.with(MEMORY, "api", ago -> MI * (330 - 25 * (ago % 5))));
   }
@@ -267,13 +260,10 @@ final class MetricRulesTest {
                     "api",
                     ago -> MI * (ago > 6 ? 40 - .5 * (ago - 6) : 40 + 10 * (6 - ago))),
         "memory-leak Deployment/api roll-back");
-    expect(
-        shop ->
-            shop.released("api", 6)
-                .with(
-                    MEMORY,
-                    "api",
-                    ago -> MI * (ago > 6 ? 40 - .5 * (ago - 6) : 40 + .5 * (6 - ago))));
+    expect(shop ->
+        shop.released("api", 6)
+            .with(
+                MEMORY, "api", ago -> MI * (ago > 6 ? 40 - .5 * (ago - 6) : 40 + .5 * (6 - ago))));
     expect(shop -> shop.released("api", 15).with(MEMORY, "api", ago -> MI * (160 - 5 * ago)));
   }
 
@@ -293,19 +283,17 @@ final class MetricRulesTest {
                 .apply(shop)
                 .with(VOLUME_FREE, "PersistentVolumeClaim/carts", ago -> MI * (200 + 5 * ago)),
         "volume-filling PersistentVolumeClaim/carts grow-volume");
-    expect(
-        shop ->
-            mounted
-                .apply(shop)
-                .with(VOLUME_FREE, "PersistentVolumeClaim/carts", ago -> MI * (800 + ago)));
-    expect(
-        shop ->
-            mounted
-                .apply(shop)
-                .with(
-                    VOLUME_FREE,
-                    "PersistentVolumeClaim/carts",
-                    ago -> MI * (150 + 20 * ((ago + 2) % 10))));
+    expect(shop ->
+        mounted
+            .apply(shop)
+            .with(VOLUME_FREE, "PersistentVolumeClaim/carts", ago -> MI * (800 + ago)));
+    expect(shop ->
+        mounted
+            .apply(shop)
+            .with(
+                VOLUME_FREE,
+                "PersistentVolumeClaim/carts",
+                ago -> MI * (150 + 20 * ((ago + 2) % 10))));
   }
 
   @ParameterizedTest
@@ -420,15 +408,15 @@ final class MetricRulesTest {
       quoteCharacter = '`',
       textBlock =
           """
-   { signal: latency, histogram: 'rpc_seconds_bucket{kind="server"}' }|
-   { signal: latency, histogram: 'x or secrets{namespace="other"}' }|is not the name of a metric
-   { signal: requests, rate: 'x{path=~"("}' }|is not the name of a metric
-   { signal: cpu, rate: x }|must name the label
-   { signal: errors, rate: 'x{a="1"}', or: 'x{b="1"}', per: x }|
-   { signal: errors, rate: 'x{a="1"}', or: y, per: x }|must name the same metric
-   { signal: requests }|exactly one of
-   { signal: slowness, rate: x }|sources.1.rows.1.signal
-   """)
+          { signal: latency, histogram: 'rpc_seconds_bucket{kind="server"}' }|
+          { signal: latency, histogram: 'x or secrets{namespace="other"}' }|is not the name of a metric
+          { signal: requests, rate: 'x{path=~"("}' }|is not the name of a metric
+          { signal: cpu, rate: x }|must name the label
+          { signal: errors, rate: 'x{a="1"}', or: 'x{b="1"}', per: x }|
+          { signal: errors, rate: 'x{a="1"}', or: y, per: x }|must name the same metric
+          { signal: requests }|exactly one of
+          { signal: slowness, rate: x }|sources.1.rows.1.signal
+          """)
   void aTeamsRowIsUsedOrItsMistakeIsALead(String row, String mistake) {
     String file =
         "sources: [{ name: rpc, labels: [{ namespace: ns, pod: pod }], rows: [%s] }]"

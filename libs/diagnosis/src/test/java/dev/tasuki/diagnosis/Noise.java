@@ -182,7 +182,8 @@ final class Noise {
             released,
             """
             'spec':%s,'status':{'conditions':[{'type':'Ready','status':'%s','lastTransitionTime':'%s'}],
-            'containerStatuses':[{'name':'main','ready':%s,'state':{%s}}]}"""
+            'containerStatuses':[{'name':'main','ready':%s,'state':{%s}}]}\
+            """
                 .formatted(
                     json(template(2).replace('\'', '"')).path("spec"),
                     ready ? "True" : "False",
@@ -200,8 +201,9 @@ final class Noise {
 
   private static String template(int revision) {
     return """
-        {'spec':{'containers':[{'name':'main','image':'bystander:%d','ports':[{'containerPort':7001}],
-        'readinessProbe':{'httpGet':{'port':7002},'initialDelaySeconds':15}}]}}"""
+    {'spec':{'containers':[{'name':'main','image':'bystander:%d','ports':[{'containerPort':7001}],
+    'readinessProbe':{'httpGet':{'port':7002},'initialDelaySeconds':15}}]}}\
+    """
         .formatted(revision);
   }
 
@@ -215,7 +217,8 @@ final class Noise {
         json(
             """
             {'kind':'%s','metadata':{'namespace':'%s','name':'%s','creationTimestamp':'%s',
-            'resourceVersion':'999999999','ownerReferences':[%s]},%s}"""
+            'resourceVersion':'999999999','ownerReferences':[%s]},%s}\
+            """
                 .formatted(own[0], quiet.asked().namespace(), own[1], created, owners, fields)
                 .replace('\'', '"')));
   }

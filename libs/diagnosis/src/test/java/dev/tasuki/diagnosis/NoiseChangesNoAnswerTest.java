@@ -42,15 +42,14 @@ class NoiseChangesNoAnswerTest {
     return List.of(
         found.harmed(),
         found.causes().stream()
-            .map(
-                one ->
-                    List.of(
-                        one.kind(),
-                        one.object(),
-                        one.error(),
-                        one.fix().action(),
-                        one.fix().toRevision(),
-                        one.confirmed()))
+            .map(one ->
+                List.of(
+                    one.kind(),
+                    one.object(),
+                    one.error(),
+                    one.fix().action(),
+                    one.fix().toRevision(),
+                    one.confirmed()))
             .toList());
   }
 }

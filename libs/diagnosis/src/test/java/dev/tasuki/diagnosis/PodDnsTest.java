@@ -15,14 +15,14 @@ class PodDnsTest {
       delimiter = '|',
       textBlock =
           """
-  hostNetwork: true|ERROR getaddrinfo for api failed: Name does not resolve
-  dnsPolicy: Default|ERROR 2005 (HY000): Unknown server host 'api' (-2)
-  dnsPolicy: None, dnsConfig: {nameservers: [192.0.2.53]}|socket.gaierror: [Errno -3] Try again
-  dnsPolicy: None, dnsConfig: {nameservers: [192.0.2.53]}|Error: getaddrinfo EAI_AGAIN pay.example.com
-  dnsPolicy: None, dnsConfig: {nameservers: [169.254.20.10]}|java.net.UnknownHostException: api
-  dnsConfig: {options: [{name: ndots, value: '1'}]}|wget: bad address 'api.shop'
-  containers: [{name: main, volumeMounts: [{name: dns, mountPath: /etc/resolv.conf}]}]|dial tcp: lookup api: no such host
-  """)
+          hostNetwork: true|ERROR getaddrinfo for api failed: Name does not resolve
+          dnsPolicy: Default|ERROR 2005 (HY000): Unknown server host 'api' (-2)
+          dnsPolicy: None, dnsConfig: {nameservers: [192.0.2.53]}|socket.gaierror: [Errno -3] Try again
+          dnsPolicy: None, dnsConfig: {nameservers: [192.0.2.53]}|Error: getaddrinfo EAI_AGAIN pay.example.com
+          dnsPolicy: None, dnsConfig: {nameservers: [169.254.20.10]}|java.net.UnknownHostException: api
+          dnsConfig: {options: [{name: ndots, value: '1'}]}|wget: bad address 'api.shop'
+          containers: [{name: main, volumeMounts: [{name: dns, mountPath: /etc/resolv.conf}]}]|dial tcp: lookup api: no such host
+          """)
   void failedLookupsPointAtThePodsOwnSettings(String spec, String line) {
     cluster.running("web", spec);
     assertThat(cluster.causes("")).isEmpty();

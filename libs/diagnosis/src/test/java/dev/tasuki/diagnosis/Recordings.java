@@ -118,11 +118,10 @@ final class Recordings {
   /** With this text as the log of each container of pods whose name begins so. */
   static Snapshot logging(Snapshot snapshot, String pods, String text) {
     Map<String, List<LogEvent>> logs = new HashMap<>(snapshot.logs());
-    logs.replaceAll(
-        (key, lines) ->
-            key.contains("/Pod/" + pods)
-                ? text.lines().map(line -> unparsed(snapshot.at(), line)).toList()
-                : lines);
+    logs.replaceAll((key, lines) ->
+        key.contains("/Pod/" + pods)
+            ? text.lines().map(line -> unparsed(snapshot.at(), line)).toList()
+            : lines);
     return new Snapshot(
         snapshot.at(),
         snapshot.asked(),
@@ -203,13 +202,12 @@ final class Recordings {
         .noneMatch(
             cause -> cause.fix().action() != Fix.Action.MANUAL && FixTable.fix(cause).isEmpty());
     return causes.stream()
-        .map(
-            cause ->
-                Json.convert(cause.kind(), String.class)
-                    + " "
-                    + cause.object()
-                    + " "
-                    + Json.convert(cause.fix().action(), String.class))
+        .map(cause ->
+            Json.convert(cause.kind(), String.class)
+                + " "
+                + cause.object()
+                + " "
+                + Json.convert(cause.fix().action(), String.class))
         .toList();
   }
 }

@@ -114,10 +114,10 @@ class SafeguardFixesTest {
       quoteCharacter = '`',
       textBlock =
           """
-  /spec/podSelector#{}
-  /spec/podSelector#{'matchLabels':{'tier':'all'}}
-  /managedBy#{'tool':'argocd','name':'shop','namespace':'argocd'}
-  """)
+          /spec/podSelector#{}
+          /spec/podSelector#{'matchLabels':{'tier':'all'}}
+          /managedBy#{'tool':'argocd','name':'shop','namespace':'argocd'}
+          """)
   void aSharedOrManagedPolicyIsLeftAloneAndANewOneIsSpelledOut(String field, String value) {
     Snapshot snapshot = setting(policyCreated(BEFORE_ITS_PODS), "NetworkPolicy/", field, value);
     assertThat(advice(snapshot))

@@ -30,15 +30,15 @@ class SchedulingFixesTest {
       quoteCharacter = '`',
       textBlock =
           """
-  /metadata/labels#{'node-role.kubernetes.io/control-plane':''}
-  /metadata/labels#{'kubernetes.io/role':'master'}
-  /metadata/deletionTimestamp#'2026-12-01T11:58:00Z'
-  /metadata/managedFields#[{'manager':'kured','time':'2026-12-01T11:50:00Z','fieldsV1':{'f:spec':{'f:unschedulable':{}}}}]
-  /metadata/managedFields#[{'manager':'kubectl','time':'2026-11-20T09:00:00Z','fieldsV1':{'f:spec':{'f:unschedulable':{}}}}]
-  /spec/taints#[{'key':'ToBeDeletedByClusterAutoscaler','effect':'NoSchedule'}]
-  /status/allocatable#{'cpu':'1'}
-  /status/conditions#[{'type':'Ready','status':'Unknown'}]
-  """)
+          /metadata/labels#{'node-role.kubernetes.io/control-plane':''}
+          /metadata/labels#{'kubernetes.io/role':'master'}
+          /metadata/deletionTimestamp#'2026-12-01T11:58:00Z'
+          /metadata/managedFields#[{'manager':'kured','time':'2026-12-01T11:50:00Z','fieldsV1':{'f:spec':{'f:unschedulable':{}}}}]
+          /metadata/managedFields#[{'manager':'kubectl','time':'2026-11-20T09:00:00Z','fieldsV1':{'f:spec':{'f:unschedulable':{}}}}]
+          /spec/taints#[{'key':'ToBeDeletedByClusterAutoscaler','effect':'NoSchedule'}]
+          /status/allocatable#{'cpu':'1'}
+          /status/conditions#[{'type':'Ready','status':'Unknown'}]
+          """)
   void aCordonThatIsIntendedOrWouldNotHelpIsLeftAlone(String field, String value) {
     assertThat(causes(setting(cordoned(), "Node/node-b", field, value)))
         .containsExactly("no-room Deployment/api manual");
@@ -75,9 +75,9 @@ class SchedulingFixesTest {
             "Deployment/",
             "/status/conditions",
             """
-        [{'type':'Progressing','status':'True','reason':'NewReplicaSetAvailable','lastUpdateTime':'2026-11-30T10:01:00Z'},
-         {'type':'Available','status':'False','lastTransitionTime':'2026-12-01T09:50:00Z'}]
-        """);
+            [{'type':'Progressing','status':'True','reason':'NewReplicaSetAvailable','lastUpdateTime':'2026-11-30T10:01:00Z'},
+             {'type':'Available','status':'False','lastTransitionTime':'2026-12-01T09:50:00Z'}]
+            """);
     snapshot =
         setting(
             snapshot,
@@ -111,11 +111,11 @@ class SchedulingFixesTest {
       quoteCharacter = '`',
       textBlock =
           """
-  TriggeredScaleUp#pod triggered scale-up: [{eks-large 0->1 (max: 4)}]#node-coming Deployment/api manual
-  NotTriggerScaleUp#pod did not trigger scale-up: 1 max node group size reached#node-pool Deployment/api manual
-  FailedScheduling#Failed to schedule pod, no instance type has enough resources#request-too-large Deployment/api roll-back
-  Pulled#nothing about nodes#no-room Deployment/api manual
-  """)
+          TriggeredScaleUp#pod triggered scale-up: [{eks-large 0->1 (max: 4)}]#node-coming Deployment/api manual
+          NotTriggerScaleUp#pod did not trigger scale-up: 1 max node group size reached#node-pool Deployment/api manual
+          FailedScheduling#Failed to schedule pod, no instance type has enough resources#request-too-large Deployment/api roll-back
+          Pulled#nothing about nodes#no-room Deployment/api manual
+          """)
   void whoeverMakesNodesDecidesWhetherAReleaseAsksForTooMuch(
       String reason, String message, String cause) {
     assertThat(

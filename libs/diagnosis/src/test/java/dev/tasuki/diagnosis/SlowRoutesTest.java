@@ -45,19 +45,17 @@ final class SlowRoutesTest {
   @Test
   void aSlowRouteThatIsUsedMoreASpikeAFewRequestsAndARecoveryAreNoCause() {
     for (String label : List.of("route", "kind")) {
-      expect(
-          shop ->
-              shop.timed("api", label + "=quote", _ -> .05)
-                  .timed("api", label + "=export", step(.01, 5, 3), _ -> 4));
+      expect(shop ->
+          shop.timed("api", label + "=quote", _ -> .05)
+              .timed("api", label + "=export", step(.01, 5, 3), _ -> 4));
     }
     expect(shop -> shop.timed("api", "route=/quote", step(.05, .4, 3)));
     expect(shop -> shop.timed("api", "route=/quote", _ -> .03, step(.05, 5, 3)));
     expect(shop -> shop.timed("api", "route=/quote", ago -> ago < 5 && ago > .7 ? 3 : .05));
     expect(shop -> shop.timed("api", "route=/healthz", step(.05, 5, 3)));
-    expect(
-        shop ->
-            shop.timed("api", "route=/quote,code=503", step(.01, 5, NaN))
-                .timed("api", "route=/quote,code=200", step(NaN, 5, .4)));
+    expect(shop ->
+        shop.timed("api", "route=/quote,code=503", step(.01, 5, NaN))
+            .timed("api", "route=/quote,code=200", step(NaN, 5, .4)));
   }
 
   @Test
@@ -81,9 +79,8 @@ final class SlowRoutesTest {
   @Test
   void aReleaseThatIsFasterWarmsUpOrCameAtAnotherTimeIsInnocent() {
     expect(shop -> releases(shop, _ -> .8, _ -> .05));
-    expect(
-        shop ->
-            shop.released("api", 1).timed("api", "route=/quote", ago -> ago > 1 ? .05 : .3 + ago));
+    expect(shop ->
+        shop.released("api", 1).timed("api", "route=/quote", ago -> ago > 1 ? .05 : .3 + ago));
     expect(shop -> releases(shop, step(.05, 13, .8), _ -> .8), SLOW_API);
     expect(shop -> releases(shop, _ -> .05, step(.05, 4, .8)), SLOW_API);
   }

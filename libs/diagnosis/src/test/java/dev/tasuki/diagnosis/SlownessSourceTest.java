@@ -75,18 +75,14 @@ final class SlownessSourceTest {
     Snapshot known = shop.snapshot();
     List<ApiObject> objects =
         known.objects().stream()
-            .map(
-                one -> {
-                  ObjectNode copy = one.json().deepCopy();
-                  copy.findParents("image")
-                      .forEach(
-                          container ->
-                              ((ObjectNode) container)
-                                  .remove(List.of("env", "envFrom", "volumeMounts")));
-                  copy.findParents("containers")
-                      .forEach(pod -> ((ObjectNode) pod).remove("volumes"));
-                  return Json.convert(copy, ApiObject.class);
-                })
+            .map(one -> {
+              ObjectNode copy = one.json().deepCopy();
+              copy.findParents("image")
+                  .forEach(container ->
+                      ((ObjectNode) container).remove(List.of("env", "envFrom", "volumeMounts")));
+              copy.findParents("containers").forEach(pod -> ((ObjectNode) pod).remove("volumes"));
+              return Json.convert(copy, ApiObject.class);
+            })
             .toList();
     return new Snapshot(
         known.at(),

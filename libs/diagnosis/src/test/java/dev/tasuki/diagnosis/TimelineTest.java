@@ -31,7 +31,8 @@ class TimelineTest {
         """
         {"kind":"Application","metadata":{"namespace":"argocd","name":"shop"},"status":{"history":[
           {"deployedAt":"2026-01-05T09:00:00Z","revision":"%s","initiatedBy":{"automated":true}},
-          {"deployedAt":"%s","revision":"%s","initiatedBy":{"username":"admin"}}]}}"""
+          {"deployedAt":"%s","revision":"%s","initiatedBy":{"username":"admin"}}]}}\
+        """
             .formatted("a".repeat(40), snapshot.at(), "b".repeat(40));
     assertThat(Diagnoser.of(Recordings.with(snapshot, application)).changes())
         .filteredOn(change -> change.object().equals("Application/shop"))
@@ -75,8 +76,9 @@ class TimelineTest {
                     .add(
                         json(
                             """
-        {"manager":"fabric8-kubernetes-client","operation":"Update","time":"%s",
-         "fieldsV1":{"f:metadata":{"f:annotations":{"f:tasuki.dev/rolled-back-by":{}}},"f:spec":{"f:template":{}}}}"""
+                            {"manager":"fabric8-kubernetes-client","operation":"Update","time":"%s",
+                             "fieldsV1":{"f:metadata":{"f:annotations":{"f:tasuki.dev/rolled-back-by":{}}},"f:spec":{"f:template":{}}}}\
+                            """
                                 .formatted(RELEASED.at()))));
     assertThat(Diagnoser.of(snapshot).changes().getFirst())
         .extracting(Change::by, Change::before, Change::after)

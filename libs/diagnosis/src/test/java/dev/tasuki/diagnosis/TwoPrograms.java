@@ -70,11 +70,10 @@ final class TwoPrograms {
 
   TwoPrograms logs(String program, int second, String text) {
     text.lines()
-        .forEach(
-            line ->
-                lines
-                    .computeIfAbsent(program, _ -> new ArrayList<>())
-                    .add(Recordings.unparsed(RELEASE.plusSeconds(second), line)));
+        .forEach(line ->
+            lines
+                .computeIfAbsent(program, _ -> new ArrayList<>())
+                .add(Recordings.unparsed(RELEASE.plusSeconds(second), line)));
     return this;
   }
 
@@ -215,9 +214,9 @@ final class TwoPrograms {
             "Event",
             reason,
             """
-        'reason':'%s','message':'%s','lastTimestamp':%s,
-        'involvedObject':{'kind':'Pod','name':'web-6db4949b55-x2x4z','fieldPath':'spec.containers{web}'}
-        """
+            'reason':'%s','message':'%s','lastTimestamp':%s,
+            'involvedObject':{'kind':'Pod','name':'web-6db4949b55-x2x4z','fieldPath':'spec.containers{web}'}
+            """
                 .formatted(reason, message, time(second))
                 .replace('\'', '"'));
     return this;
@@ -226,13 +225,10 @@ final class TwoPrograms {
   Snapshot snapshot() {
     Map<String, List<LogEvent>> logs = new HashMap<>(snapshot.logs());
     logs.put(snapshot.asked().namespace() + "/Pod/twin/web/log", List.of());
-    logs.replaceAll(
-        (key, _) ->
-            lines
-                .getOrDefault(key.matches(".*/Pod/(web|twin).*") ? "web" : "db", List.of())
-                .stream()
-                .sorted(Comparator.comparing(LogEvent::at))
-                .toList());
+    logs.replaceAll((key, _) ->
+        lines.getOrDefault(key.matches(".*/Pod/(web|twin).*") ? "web" : "db", List.of()).stream()
+            .sorted(Comparator.comparing(LogEvent::at))
+            .toList());
     return new Snapshot(
         RELEASE.plusSeconds(NOW),
         snapshot.asked(),

@@ -30,14 +30,14 @@ class WorkloadFixesTest {
       quoteCharacter = '`',
       textBlock =
           """
-  panic: nil map#crash Deployment/api manual
-  chown: /data: Permission denied#crash Deployment/api manual
-  FATAL: lock file "postmaster.pid" already exists#crash Deployment/api manual
-  FATAL: password authentication failed for user "shop"#credentials Deployment/api manual
-  ReplyError: WRONGPASS invalid username-password pair#credentials Deployment/api manual
-  FATAL: sorry, too many clients already#connection-limit Deployment/api manual
-  ERR max number of clients reached#connection-limit Deployment/api manual
-  """)
+          panic: nil map#crash Deployment/api manual
+          chown: /data: Permission denied#crash Deployment/api manual
+          FATAL: lock file "postmaster.pid" already exists#crash Deployment/api manual
+          FATAL: password authentication failed for user "shop"#credentials Deployment/api manual
+          ReplyError: WRONGPASS invalid username-password pair#credentials Deployment/api manual
+          FATAL: sorry, too many clients already#connection-limit Deployment/api manual
+          ERR max number of clients reached#connection-limit Deployment/api manual
+          """)
   void aCrashGetsNoRestart(String line, String cause) {
     assertThat(causes(crashing(line))).containsExactly(cause);
   }
@@ -84,8 +84,9 @@ class WorkloadFixesTest {
             "Pod/",
             "/status/containerStatuses",
             """
-   [{'name':'api','ready':true,'restartCount':3,'state':{'running':{'startedAt':'2026-12-01T%2$sZ'}},
-     'lastState':{'terminated':{'exitCode':1,'startedAt':'2026-12-01T%1$sZ','finishedAt':'2026-12-01T%2$sZ'}}}]"""
+            [{'name':'api','ready':true,'restartCount':3,'state':{'running':{'startedAt':'2026-12-01T%2$sZ'}},
+              'lastState':{'terminated':{'exitCode':1,'startedAt':'2026-12-01T%1$sZ','finishedAt':'2026-12-01T%2$sZ'}}}]\
+            """
                 .formatted(began, ended));
     assertThat(causes(snapshot)).hasSize(crashes ? 1 : 0);
   }
@@ -186,11 +187,11 @@ class WorkloadFixesTest {
       delimiter = '#',
       textBlock =
           """
-  plugin type=calico failed (add): no IPs available in pools#pod-addresses Node/node-a manual
-  mkdir /run/containerd/sandbox: no space left on device#start-blocked Deployment/api manual
-  dial unix /var/run/cilium/cilium.sock: no such file#start-blocked Deployment/api manual
-  failed to write to cgroup memory.min: invalid argument#start-blocked Deployment/api roll-back
-  """)
+          plugin type=calico failed (add): no IPs available in pools#pod-addresses Node/node-a manual
+          mkdir /run/containerd/sandbox: no space left on device#start-blocked Deployment/api manual
+          dial unix /var/run/cilium/cilium.sock: no such file#start-blocked Deployment/api manual
+          failed to write to cgroup memory.min: invalid argument#start-blocked Deployment/api roll-back
+          """)
   void aSandboxThatFailsIsBlamedOnAReleaseOnlyIfTheMessagePointsAtIt(String message, String cause) {
     assertThat(
             causes(
@@ -207,10 +208,10 @@ class WorkloadFixesTest {
       quoteCharacter = '`',
       textBlock =
           """
-  hosts {~ 192.0.2.7 pay.example.com~ fallthrough~ }#i/o timeout#dependency Deployment/web manual
-  rewrite name pay.example.com gateway.example.net#i/o timeout#dependency Deployment/web manual
-  rewrite name pay.example.com gateway.example.net#no such host#dns-config ConfigMap/coredns set-field
-  """)
+          hosts {~ 192.0.2.7 pay.example.com~ fallthrough~ }#i/o timeout#dependency Deployment/web manual
+          rewrite name pay.example.com gateway.example.net#i/o timeout#dependency Deployment/web manual
+          rewrite name pay.example.com gateway.example.net#no such host#dns-config ConfigMap/coredns set-field
+          """)
   void anOldEntryOfCoreDnsIsBlamedOnlyForAFailedLookup(String entry, String error, String cause) {
     Snapshot snapshot =
         logging(
@@ -269,9 +270,9 @@ class WorkloadFixesTest {
       quoteCharacter = '`',
       textBlock =
           """
-  'f:maxReplicas':{}#helm changed spec.maxReplicas of
-  'f:maxReplicas':{},'f:metrics':{}#helm last wrote
-  """)
+          'f:maxReplicas':{}#helm changed spec.maxReplicas of
+          'f:maxReplicas':{},'f:metrics':{}#helm last wrote
+          """)
   void theFieldsThatAWriterOwnsAreNotAllCalledChanged(String owned, String said) {
     Snapshot snapshot =
         setting(reported("hpa-pinned"), "HorizontalPodAutoscaler/", "/spec/minReplicas", "2");

@@ -97,8 +97,9 @@ final class WrittenCluster {
         .with(
             "Pod/" + name,
             """
-   spec: {nodeName: a}, status: {phase: Running, conditions: [{type: Ready, status: 'True'}],
-   containerStatuses: [{name: main, ready: true, state: {running: {startedAt: AGO_90H}}}]}""");
+            spec: {nodeName: a}, status: {phase: Running, conditions: [{type: Ready, status: 'True'}],
+            containerStatuses: [{name: main, ready: true, state: {running: {startedAt: AGO_90H}}}]}\
+            """);
   }
 
   WrittenCluster crashing(String name) {
@@ -107,9 +108,10 @@ final class WrittenCluster {
         .with(
             "Pod/" + name,
             """
-   status: {conditions: [], containerStatuses: [{name: main, restartCount: 5,
-   state: {waiting: {reason: CrashLoopBackOff}},
-   lastState: {terminated: {exitCode: 1, startedAt: AGO_9S, finishedAt: AGO_0S}}}]}""");
+            status: {conditions: [], containerStatuses: [{name: main, restartCount: 5,
+            state: {waiting: {reason: CrashLoopBackOff}},
+            lastState: {terminated: {exitCode: 1, startedAt: AGO_9S, finishedAt: AGO_0S}}}]}\
+            """);
   }
 
   WrittenCluster service(String name) {
@@ -133,11 +135,10 @@ final class WrittenCluster {
   /** Every read that the diagnosis asks for counts as answered. */
   Snapshot snapshot(String of) {
     Map<String, List<LogEvent>> logs = new HashMap<>();
-    lines.forEach(
-        (pod, line) ->
-            logs.put(
-                "shop/Pod/" + pod + "/main/log",
-                Collections.nCopies(3, Recordings.unparsed(NOW, line))));
+    lines.forEach((pod, line) ->
+        logs.put(
+            "shop/Pod/" + pod + "/main/log",
+            Collections.nCopies(3, Recordings.unparsed(NOW, line))));
     Diagnose.Input asked = new Diagnose.Input("shop", of, Duration.ofHours(2));
     List<ApiObject> all = objects.values().stream().map(ApiObject::new).toList();
     List<String> answered =

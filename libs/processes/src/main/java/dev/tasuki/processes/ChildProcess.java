@@ -281,10 +281,9 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   private static void killAll() {
-    RUNNING.forEach(
-        child -> {
-          child.endedOnPurpose = true;
-          child.process.destroyForcibly();
-        });
+    RUNNING.forEach(child -> {
+      child.endedOnPurpose = true;
+      child.process.destroyForcibly();
+    });
   }
 }

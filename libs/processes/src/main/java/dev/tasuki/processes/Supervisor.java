@@ -118,13 +118,11 @@ public final class Supervisor implements AutoCloseable {
   public synchronized void stop(List<String> names) {
     names.stream()
         .flatMap(name -> process(name).stream())
-        .map(
-            process ->
-                Await.beside(
-                    () -> {
-                      process.stop(TO_END);
-                      return process;
-                    }))
+        .map(process ->
+            Await.beside(() -> {
+              process.stop(TO_END);
+              return process;
+            }))
         .toList()
         .forEach(Await::result);
   }

@@ -33,13 +33,12 @@ final class ActionsKnown implements Rule {
         .map(PlacedStep::step)
         .filter(step -> step instanceof Step.Action call && call.action().equals(HttpRequest.NAME))
         .findFirst()
-        .ifPresent(
-            step ->
-                subject.warning(
-                    RunbookError.SYSTEM_MISSING,
-                    subject.sources().place(step, "action"),
-                    Text.of("request.unchecked"),
-                    Text.of("request.unchecked.hint")));
+        .ifPresent(step ->
+            subject.warning(
+                RunbookError.SYSTEM_MISSING,
+                subject.sources().place(step, "action"),
+                Text.of("request.unchecked"),
+                Text.of("request.unchecked.hint")));
   }
 
   private static void check(Subject subject, PlacedStep node, String name, String... path) {

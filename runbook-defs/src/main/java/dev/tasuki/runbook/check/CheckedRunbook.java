@@ -162,12 +162,11 @@ public final class CheckedRunbook {
         .filter(
             guard -> linked.uses().contains(new Linked.Use(guard.kind(), guard.definition().id())))
         .flatMap(guard -> Outline.of(guard.asGuard()).placedSteps().stream())
-        .forEach(
-            placed -> {
-              if (placed.step() instanceof Step.Block block) {
-                uses.add(new Linked.Use(FileKind.BLOCK, block.block()));
-              }
-            });
+        .forEach(placed -> {
+          if (placed.step() instanceof Step.Block block) {
+            uses.add(new Linked.Use(FileKind.BLOCK, block.block()));
+          }
+        });
     return uses;
   }
 

@@ -144,11 +144,10 @@ public final class FilesChecker {
         .forEach(file -> problems.addAll(file.problems()));
     Set<String> own =
         read.stream()
-            .flatMap(
-                file ->
-                    file.body().stream()
-                        .map(body -> body.definition().id())
-                        .filter(id -> !file.shipped() || adjustment.changes(id, limits)))
+            .flatMap(file ->
+                file.body().stream()
+                    .map(body -> body.definition().id())
+                    .filter(id -> !file.shipped() || adjustment.changes(id, limits)))
             .collect(Collectors.toSet());
     List<Judged> judged =
         EachFile.map(
@@ -163,11 +162,10 @@ public final class FilesChecker {
     for (Judged file : judged) {
       file.problems().stream()
           .filter(problem -> isOwn(file, problem) || !seenAlone.contains(placeAndCode(problem)))
-          .map(
-              problem ->
-                  isOwn(file, problem) || !names.contains(problem.place().file())
-                      ? problem
-                      : seenIn(file, problem))
+          .map(problem ->
+              isOwn(file, problem) || !names.contains(problem.place().file())
+                  ? problem
+                  : seenIn(file, problem))
           .forEach(problems::add);
     }
     SortedMap<Linked.Use, Problem> unsound = new Soundness(judged).unsound(problems);
@@ -196,12 +194,11 @@ public final class FilesChecker {
       }
     }
     SortedMap<String, Problem> causes = new TreeMap<>();
-    unsound.forEach(
-        (use, cause) -> {
-          if (use.kind() == FileKind.RUNBOOK) {
-            causes.put(use.id(), cause);
-          }
-        });
+    unsound.forEach((use, cause) -> {
+      if (use.kind() == FileKind.RUNBOOK) {
+        causes.put(use.id(), cause);
+      }
+    });
     SourceTexts sources = new SourceTexts(read.stream().map(Read::source).toList());
     return new Checked(
         sound,
@@ -260,11 +257,10 @@ public final class FilesChecker {
     SortedMap<String, String> heads = new TreeMap<>();
     for (Read file : earlier) {
       file.body()
-          .ifPresent(
-              body ->
-                  heads.put(
-                      ConfiguredRoles.SHIPPED + body.definition().id() + ".yaml",
-                      body.kind().word() + ":"));
+          .ifPresent(body ->
+              heads.put(
+                  ConfiguredRoles.SHIPPED + body.definition().id() + ".yaml",
+                  body.kind().word() + ":"));
     }
     Set<String> hidden = new HashSet<>();
     for (SourceText text : layer) {

@@ -33,13 +33,12 @@ final class KeysFitStep implements Rule {
   private static void needsId(Subject subject, PlacedStep node) {
     Optional<Text> what = Optional.of(whatNeedsId(subject, node.step()));
     what.filter(text -> !text.isEmpty() && !node.step().head().named() && !node.unwinding())
-        .ifPresent(
-            text ->
-                subject.error(
-                    RunbookError.KEY_MISSING,
-                    subject.sources().place(node.step()),
-                    Text.of("id.missing", text),
-                    Text.of("id.missing.hint")));
+        .ifPresent(text ->
+            subject.error(
+                RunbookError.KEY_MISSING,
+                subject.sources().place(node.step()),
+                Text.of("id.missing", text),
+                Text.of("id.missing.hint")));
   }
 
   private static Text whatNeedsId(Subject subject, Step step) {

@@ -162,10 +162,9 @@ public final class Outputs {
     List<Field> fields = new ArrayList<>();
     program
         .childOutputs(child.get())
-        .forEach(
-            (name, type) ->
-                fields.add(
-                    new Field(name, maybe(type, partly || Outline.of(child.get()).mayFinish()))));
+        .forEach((name, type) ->
+            fields.add(
+                new Field(name, maybe(type, partly || Outline.of(child.get()).mayFinish()))));
     fields.add(new Field("outcome", TEXT));
     return new Structure(path(placed), fields);
   }

@@ -39,19 +39,17 @@ final class RetryFits implements Rule {
   private static void given(Subject subject, PlacedStep read) {
     StepReads.of(read.step()).stream()
         .filter(reference -> reference.root().equals("steps"))
-        .flatMap(
-            reference ->
-                subject.program().names().step(reference.name(), Outline.block(read)).stream())
+        .flatMap(reference ->
+            subject.program().names().step(reference.name(), Outline.block(read)).stream())
         .filter(change -> subject.lasts(change.step()))
         .filter(change -> change.around().filter(read::within).isPresent())
         .findFirst()
-        .ifPresent(
-            change ->
-                subject.warning(
-                    RunbookError.STEP_UNREACHABLE,
-                    subject.sources().place(read.step(), "give-up"),
-                    Text.of("retry.only-reads", change.step().name()),
-                    Text.of("retry.only-reads.hint", change.step().name())));
+        .ifPresent(change ->
+            subject.warning(
+                RunbookError.STEP_UNREACHABLE,
+                subject.sources().place(read.step(), "give-up"),
+                Text.of("retry.only-reads", change.step().name()),
+                Text.of("retry.only-reads.hint", change.step().name())));
   }
 
   private static void check(Subject subject, PlacedStep read, String id) {

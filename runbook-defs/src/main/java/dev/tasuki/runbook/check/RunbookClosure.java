@@ -66,11 +66,10 @@ final class RunbookClosure {
       return List.of();
     }
     return children.stream()
-        .map(
-            child -> {
-              RunbookClosure own = new RunbookClosure(child, catalogue, language);
-              return new ChildVariant(child.scope(), own.definition, own.guards, child.settings());
-            })
+        .map(child -> {
+          RunbookClosure own = new RunbookClosure(child, catalogue, language);
+          return new ChildVariant(child.scope(), own.definition, own.guards, child.settings());
+        })
         .toList();
   }
 
@@ -96,11 +95,10 @@ final class RunbookClosure {
       CheckedRunbook owner = root.usesGuard(id) ? root : user;
       owner
           .guard(id, language)
-          .ifPresent(
-              guard -> {
-                guards.put(id, guard);
-                open.add(new Open(owner, Outline.of(guard)));
-              });
+          .ifPresent(guard -> {
+            guards.put(id, guard);
+            open.add(new Open(owner, Outline.of(guard)));
+          });
     }
   }
 
@@ -113,10 +111,9 @@ final class RunbookClosure {
         root.variantsOf(id).stream().filter(one -> one.scope().equals(SettingScope.ALL)).findAny();
     own.map(child -> language.map(child::definition).orElseGet(child::definition))
         .or(() -> parent.child(id, language))
-        .ifPresent(
-            child -> {
-              runbooks.put(id, child);
-              open(own.orElse(parent), child);
-            });
+        .ifPresent(child -> {
+          runbooks.put(id, child);
+          open(own.orElse(parent), child);
+        });
   }
 }

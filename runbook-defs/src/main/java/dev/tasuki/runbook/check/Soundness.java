@@ -34,21 +34,20 @@ final class Soundness {
     boolean grew = true;
     while (grew) {
       SortedMap<Linked.Use, Problem> more = new TreeMap<>();
-      files.forEach(
-          (own, file) -> {
-            if (!unsound.containsKey(own)) {
-              SortedSet<String> told = new TreeSet<>();
-              for (Linked.Use use : file.linked().uses()) {
-                if (unsound.containsKey(use)) {
-                  Place place = Uses.place(file.linked(), use);
-                  more.putIfAbsent(own, unsound.get(use));
-                  if (told.add(place.line() + ":" + place.column())) {
-                    problems.add(problem(place, use));
-                  }
-                }
+      files.forEach((own, file) -> {
+        if (!unsound.containsKey(own)) {
+          SortedSet<String> told = new TreeSet<>();
+          for (Linked.Use use : file.linked().uses()) {
+            if (unsound.containsKey(use)) {
+              Place place = Uses.place(file.linked(), use);
+              more.putIfAbsent(own, unsound.get(use));
+              if (told.add(place.line() + ":" + place.column())) {
+                problems.add(problem(place, use));
               }
             }
-          });
+          }
+        }
+      });
       unsound.putAll(more);
       grew = !more.isEmpty();
     }

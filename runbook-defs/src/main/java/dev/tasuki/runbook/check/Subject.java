@@ -51,12 +51,10 @@ public final class Subject {
     // does not need.
     this.open = Suppliers.memoize(() -> new OpenBlocks(program, parsed.sources()));
     this.written =
-        Suppliers.memoize(
-            () ->
-                outline().placedSteps().stream()
-                    .filter(
-                        placed -> Outline.block(placed).filter(block -> !isOpen(block)).isEmpty())
-                    .toList());
+        Suppliers.memoize(() ->
+            outline().placedSteps().stream()
+                .filter(placed -> Outline.block(placed).filter(block -> !isOpen(block)).isEmpty())
+                .toList());
   }
 
   public TypedDefinition program() {

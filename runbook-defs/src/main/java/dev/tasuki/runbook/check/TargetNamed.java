@@ -81,16 +81,15 @@ final class TargetNamed implements Rule {
     return outline.placedSteps().stream()
         .filter(it -> it.outwards().stream().allMatch(at -> at.step().cover().target().isEmpty()))
         .map(PlacedStep::step)
-        .flatMap(
-            step ->
-                Stream.concat(
-                    step instanceof Step.Action call
-                        ? Stream.concat(
-                            Stream.of(call.action()), call.probe().map(Probe::action).stream())
-                        : Stream.empty(),
-                    outline == subject.outline()
-                        ? ofGuards(subject, step.cover().guards())
-                        : Stream.empty()));
+        .flatMap(step ->
+            Stream.concat(
+                step instanceof Step.Action call
+                    ? Stream.concat(
+                        Stream.of(call.action()), call.probe().map(Probe::action).stream())
+                    : Stream.empty(),
+                outline == subject.outline()
+                    ? ofGuards(subject, step.cover().guards())
+                    : Stream.empty()));
   }
 
   private static Stream<String> ofGuards(Subject subject, List<GuardUse> guards) {

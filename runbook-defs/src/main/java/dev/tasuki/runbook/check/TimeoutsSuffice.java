@@ -26,11 +26,10 @@ final class TimeoutsSuffice implements Rule {
     for (PlacedStep node : subject.written()) {
       if (node.step() instanceof Step.Action action) {
         within(subject, node, action)
-            .ifPresent(
-                within -> {
-                  action.timeout().ifPresent(own -> own(subject, node, action, own, within));
-                  around(subject, node, within);
-                });
+            .ifPresent(within -> {
+              action.timeout().ifPresent(own -> own(subject, node, action, own, within));
+              around(subject, node, within);
+            });
       }
     }
   }
@@ -52,19 +51,18 @@ final class TimeoutsSuffice implements Rule {
       Subject subject, PlacedStep node, Step.Action action, Template timeout, Duration within) {
     duration(subject, node, timeout.text())
         .filter(time -> time.compareTo(within) < 0)
-        .ifPresent(
-            time ->
-                subject.warning(
-                    RunbookError.VALUE_OUT_OF_BOUNDS,
-                    subject.sources().place(action, "timeout"),
-                    Text.of(
-                        action.with().containsKey(WITHIN)
-                            ? "timeout.below-action"
-                            : "timeout.below-action-default",
-                        DurationText.write(time),
-                        action.action(),
-                        DurationText.write(within)),
-                    Text.of("timeout.below-action.hint")));
+        .ifPresent(time ->
+            subject.warning(
+                RunbookError.VALUE_OUT_OF_BOUNDS,
+                subject.sources().place(action, "timeout"),
+                Text.of(
+                    action.with().containsKey(WITHIN)
+                        ? "timeout.below-action"
+                        : "timeout.below-action-default",
+                    DurationText.write(time),
+                    action.action(),
+                    DurationText.write(within)),
+                Text.of("timeout.below-action.hint")));
   }
 
   /** The innermost group that ends before the action has to. */

@@ -97,20 +97,19 @@ public final class CopyCheck {
     Map<String, Scalar> before = translated(copied(origin, japanese));
     List<Problem> warnings = new ArrayList<>();
     translated(present(runbook, japanese))
-        .forEach(
-            (key, text) -> {
-              boolean same = before.containsKey(key) && before.get(key).text().equals(text.text());
-              if (same
-                  && englishNow.containsKey(key)
-                  && !Objects.equals(englishNow.get(key), englishBefore.get(key))) {
-                warnings.add(
-                    Problem.warning(
-                            RunbookError.ORIGINAL_CHANGED,
-                            text.place(),
-                            Text.of("translation.outdated", key))
-                        .withHint(Text.of("translation.hint")));
-              }
-            });
+        .forEach((key, text) -> {
+          boolean same = before.containsKey(key) && before.get(key).text().equals(text.text());
+          if (same
+              && englishNow.containsKey(key)
+              && !Objects.equals(englishNow.get(key), englishBefore.get(key))) {
+            warnings.add(
+                Problem.warning(
+                        RunbookError.ORIGINAL_CHANGED,
+                        text.place(),
+                        Text.of("translation.outdated", key))
+                    .withHint(Text.of("translation.hint")));
+          }
+        });
     return warnings;
   }
 

@@ -26,18 +26,17 @@ public final class ShippedCopy {
         .filter(part -> !part.equals(shipped))
         .forEach(part -> parts.put(part, shipped.equals(id) ? part : partId(id, part)));
     SortedMap<String, String> files = new TreeMap<>();
-    folder.forEach(
-        (name, content) -> {
-          String text =
-              content.replaceAll("\\b(runbook|test|from): " + shipped + "(?![\\w-])", "$1: " + id);
-          for (Map.Entry<String, String> part : parts.entrySet()) {
-            text = word(part.getKey()).matcher(text).replaceAll(part.getValue());
-          }
-          if (shipped.equals(id)) {
-            text = text.replaceFirst("(?m)^(?:block|guard): .*\\R", "$0replaces: shipped\n");
-          }
-          files.put(parts.getOrDefault(idOf(name), id) + name.substring(name.indexOf('.')), text);
-        });
+    folder.forEach((name, content) -> {
+      String text =
+          content.replaceAll("\\b(runbook|test|from): " + shipped + "(?![\\w-])", "$1: " + id);
+      for (Map.Entry<String, String> part : parts.entrySet()) {
+        text = word(part.getKey()).matcher(text).replaceAll(part.getValue());
+      }
+      if (shipped.equals(id)) {
+        text = text.replaceFirst("(?m)^(?:block|guard): .*\\R", "$0replaces: shipped\n");
+      }
+      files.put(parts.getOrDefault(idOf(name), id) + name.substring(name.indexOf('.')), text);
+    });
     return files;
   }
 
@@ -45,11 +44,10 @@ public final class ShippedCopy {
   public static List<String> shared(SortedMap<String, String> files) {
     String all = String.join("\n", files.values());
     return ShippedFiles.sharedIds().stream()
-        .filter(
-            id ->
-                Pattern.compile("(?:run: |extends: |- |\\[|, )" + id + "(?![\\w/.-]| \\w)")
-                    .matcher(all)
-                    .find())
+        .filter(id ->
+            Pattern.compile("(?:run: |extends: |- |\\[|, )" + id + "(?![\\w/.-]| \\w)")
+                .matcher(all)
+                .find())
         .toList();
   }
 

@@ -47,11 +47,10 @@ public record Customised(
     Stream<Scalar> customised =
         configuration.stream()
             .flatMap(known -> known.runbookSettings().stream())
-            .flatMap(
-                one ->
-                    Stream.concat(
-                        Stream.of(one.runbook()),
-                        one.steps().stream().map(RunbookSettings.OwnStep::block)));
+            .flatMap(one ->
+                Stream.concat(
+                    Stream.of(one.runbook()),
+                    one.steps().stream().map(RunbookSettings.OwnStep::block)));
     return Stream.concat(customised, offered).map(Scalar::text).toList();
   }
 
@@ -95,9 +94,8 @@ public record Customised(
     SortedMap<String, CheckedRunbook> runbooks = joined(variants);
     runbooks
         .values()
-        .removeIf(
-            one ->
-                !failed.isEmpty() && !Collections.disjoint(one.pin().runbooks().keySet(), failed));
+        .removeIf(one ->
+            !failed.isEmpty() && !Collections.disjoint(one.pin().runbooks().keySet(), failed));
     return new Customised(runbooks, found);
   }
 
@@ -106,15 +104,12 @@ public record Customised(
       SortedMap<String, List<CheckedRunbook>> variants) {
     Map<String, List<CheckedRunbook>> all = new HashMap<>();
     SortedMap<String, CheckedRunbook> first = new TreeMap<>();
-    variants.forEach(
-        (id, some) -> {
-          List<CheckedRunbook> joined =
-              some.stream()
-                  .map(one -> one.among(other -> all.getOrDefault(other, List.of())))
-                  .toList();
-          all.put(id, joined);
-          first.put(id, joined.getFirst());
-        });
+    variants.forEach((id, some) -> {
+      List<CheckedRunbook> joined =
+          some.stream().map(one -> one.among(other -> all.getOrDefault(other, List.of()))).toList();
+      all.put(id, joined);
+      first.put(id, joined.getFirst());
+    });
     return first;
   }
 

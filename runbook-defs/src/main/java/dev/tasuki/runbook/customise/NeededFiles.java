@@ -25,10 +25,9 @@ final class NeededFiles {
     this.layers = layers;
     layers.stream()
         .flatMap(List::stream)
-        .forEach(
-            file ->
-                file.defines()
-                    .ifPresent(id -> byId.computeIfAbsent(id, _ -> new ArrayList<>()).add(file)));
+        .forEach(file ->
+            file.defines()
+                .ifPresent(id -> byId.computeIfAbsent(id, _ -> new ArrayList<>()).add(file)));
   }
 
   SortedSet<String> ids(FileKind kind) {
@@ -64,13 +63,11 @@ final class NeededFiles {
       }
     }
     return layers.stream()
-        .map(
-            layer ->
-                layer.stream()
-                    .filter(
-                        file ->
-                            file.defines().or(file::translates).filter(named::contains).isPresent())
-                    .toList())
+        .map(layer ->
+            layer.stream()
+                .filter(
+                    file -> file.defines().or(file::translates).filter(named::contains).isPresent())
+                .toList())
         .toList();
   }
 }

@@ -126,16 +126,15 @@ final class RunbookVariants {
     for (Narrowed one : settings.targets()) {
       target(kind, one)
           .map(target -> SettingScope.environment(target.environment()))
-          .ifPresent(
-              around ->
-                  stacks.add(
-                      Stream.of(
-                              Stream.of(all),
-                              environments.stream().filter(layer -> layer.scope().equals(around)),
-                              Stream.of(
-                                  new Layer(SettingScope.target(one.name().text()), one.values())))
-                          .flatMap(layers -> layers)
-                          .toList()));
+          .ifPresent(around ->
+              stacks.add(
+                  Stream.of(
+                          Stream.of(all),
+                          environments.stream().filter(layer -> layer.scope().equals(around)),
+                          Stream.of(
+                              new Layer(SettingScope.target(one.name().text()), one.values())))
+                      .flatMap(layers -> layers)
+                      .toList()));
     }
     return stacks;
   }

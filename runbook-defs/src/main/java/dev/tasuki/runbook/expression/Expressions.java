@@ -169,13 +169,12 @@ public final class Expressions {
       case String text -> render(new Template(text), bindings);
       case Map<?, ?> map -> {
         SortedMap<String, Object> rendered = new TreeMap<>();
-        map.forEach(
-            (key, value) -> {
-              String name = text(parse(key.toString()).parts(), bindings, UnaryOperator.identity());
-              if (rendered.put(name, renderNode(value, bindings)) != null) {
-                throw invalid(key.toString(), Text.of("expression.duplicate-key", name), null);
-              }
-            });
+        map.forEach((key, value) -> {
+          String name = text(parse(key.toString()).parts(), bindings, UnaryOperator.identity());
+          if (rendered.put(name, renderNode(value, bindings)) != null) {
+            throw invalid(key.toString(), Text.of("expression.duplicate-key", name), null);
+          }
+        });
         yield rendered;
       }
       case List<?> list -> list.stream().map(item -> renderNode(item, bindings)).toList();
@@ -187,10 +186,9 @@ public final class Expressions {
     TemplateText parsed = TemplateText.parse(text);
     parsed
         .flaw()
-        .ifPresent(
-            flaw -> {
-              throw invalid(text, flaw.message(), null);
-            });
+        .ifPresent(flaw -> {
+          throw invalid(text, flaw.message(), null);
+        });
     return parsed;
   }
 
@@ -205,12 +203,9 @@ public final class Expressions {
           text.append(
               Values.text(value)
                   .map(writer)
-                  .orElseThrow(
-                      () ->
-                          invalid(
-                              code.text(),
-                              Text.of("expression.value-not-text", kind(value)),
-                              null)));
+                  .orElseThrow(() ->
+                      invalid(
+                          code.text(), Text.of("expression.value-not-text", kind(value)), null)));
         }
       }
     }

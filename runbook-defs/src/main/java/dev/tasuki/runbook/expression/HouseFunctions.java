@@ -177,10 +177,8 @@ final class HouseFunctions {
     return Values.fromCel(value)
         .filter(known -> !(known instanceof Optional))
         .map(known -> Json.write(Values.toJson(known)))
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "toJson got null or an optional; unwrap it with orValue"));
+        .orElseThrow(() ->
+            new IllegalArgumentException("toJson got null or an optional; unwrap it with orValue"));
   }
 
   private static Object quantity(String text) {

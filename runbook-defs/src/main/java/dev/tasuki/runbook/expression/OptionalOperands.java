@@ -58,10 +58,9 @@ final class OptionalOperands {
 
   static List<CelFunctionDecl> declarations() {
     return FUNCTIONS.stream()
-        .map(
-            name ->
-                CelFunctionDecl.newFunctionDeclaration(
-                    name, CelOverloadDecl.newGlobalOverload(name, SimpleType.DYN, SimpleType.DYN)))
+        .map(name ->
+            CelFunctionDecl.newFunctionDeclaration(
+                name, CelOverloadDecl.newGlobalOverload(name, SimpleType.DYN, SimpleType.DYN)))
         .toList();
   }
 

@@ -125,13 +125,12 @@ public final class PhraseTexts {
   private static SortedMap<Integer, CelExpr> shown(String text) {
     SortedMap<Integer, CelExpr> parts = new TreeMap<>();
     tree(text)
-        .ifPresent(
-            tree -> {
-              for (CelExpr part : TranslatedExpression.shown(tree.getExpr())) {
-                Optional.ofNullable(tree.getSource().getPositionsMap().get(part.id()))
-                    .ifPresent(point -> parts.put(text.offsetByCodePoints(0, point), part));
-              }
-            });
+        .ifPresent(tree -> {
+          for (CelExpr part : TranslatedExpression.shown(tree.getExpr())) {
+            Optional.ofNullable(tree.getSource().getPositionsMap().get(part.id()))
+                .ifPresent(point -> parts.put(text.offsetByCodePoints(0, point), part));
+          }
+        });
     return parts;
   }
 

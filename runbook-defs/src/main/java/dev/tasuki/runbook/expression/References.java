@@ -38,11 +38,10 @@ public final class References {
         }
       }
       case Map<?, ?> map ->
-          map.forEach(
-              (key, value) -> {
-                all.addAll(ofTemplates(key.toString()));
-                all.addAll(ofTemplates(value));
-              });
+          map.forEach((key, value) -> {
+            all.addAll(ofTemplates(key.toString()));
+            all.addAll(ofTemplates(value));
+          });
       case List<?> list -> list.forEach(item -> all.addAll(ofTemplates(item)));
       default -> {}
     }

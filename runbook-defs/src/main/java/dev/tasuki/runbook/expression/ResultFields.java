@@ -153,11 +153,10 @@ public final class ResultFields {
     }
     inside.remove(loop.iterVar());
     path(loop.iterRange(), names)
-        .ifPresent(
-            list -> {
-              read.add(list);
-              inside.put(loop.iterVar(), list.then(Items.EACH));
-            });
+        .ifPresent(list -> {
+          read.add(list);
+          inside.put(loop.iterVar(), list.then(Items.EACH));
+        });
     visit(loop.accuInit(), names);
     visit(loop.loopStep(), inside);
     visit(loop.result(), names);

@@ -99,9 +99,8 @@ final class TimeFunctions {
 
   private static Duration parse(String text) {
     return DurationText.parse(text)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "unlessBrief got \"" + text + "\"; expected a duration such as \"20s\""));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "unlessBrief got \"" + text + "\"; expected a duration such as \"20s\""));
   }
 }

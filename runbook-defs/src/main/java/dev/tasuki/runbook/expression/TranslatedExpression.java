@@ -104,14 +104,13 @@ public final class TranslatedExpression {
   private boolean sameMap(CelExpr.CelMap a, CelExpr.CelMap b, boolean shown) {
     return a.entries().size() == b.entries().size()
         && IntStream.range(0, a.entries().size())
-            .allMatch(
-                i -> {
-                  CelExpr.CelMap.Entry one = a.entries().get(i);
-                  CelExpr.CelMap.Entry other = b.entries().get(i);
-                  return one.optionalEntry() == other.optionalEntry()
-                      && same(one.key(), other.key(), false)
-                      && same(one.value(), other.value(), shown);
-                });
+            .allMatch(i -> {
+              CelExpr.CelMap.Entry one = a.entries().get(i);
+              CelExpr.CelMap.Entry other = b.entries().get(i);
+              return one.optionalEntry() == other.optionalEntry()
+                  && same(one.key(), other.key(), false)
+                  && same(one.value(), other.value(), shown);
+            });
   }
 
   private boolean sameLoop(CelExpr.CelComprehension a, CelExpr.CelComprehension b, boolean shown) {

@@ -81,11 +81,10 @@ final class TreeNames {
           expression
               .map()
               .entries()
-              .forEach(
-                  entry -> {
-                    visit(entry.key());
-                    visit(entry.value());
-                  });
+              .forEach(entry -> {
+                visit(entry.key());
+                visit(entry.value());
+              });
       case COMPREHENSION -> inside(expression.comprehension());
       case CONSTANT, IDENT, NOT_SET -> {}
     }

@@ -71,9 +71,8 @@ final class WordFunctions {
     }
     return Values.fromCel(given[index])
         .flatMap(Values::text)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "the value for {" + place + "} is no text; join a list: .join(\", \")"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "the value for {" + place + "} is no text; join a list: .join(\", \")"));
   }
 }

@@ -72,14 +72,13 @@ public final class Differences {
   private static Map<String, Object> withoutValues(Map<?, ?> tree) {
     Map<String, Object> maps = new LinkedHashMap<>();
     strings(tree)
-        .forEach(
-            (key, value) -> {
-              if (value instanceof Map<?, ?> inner) {
-                maps.put(key, withoutValues(inner));
-              } else if (value.equals(List.of())) {
-                maps.put(key, value);
-              }
-            });
+        .forEach((key, value) -> {
+          if (value instanceof Map<?, ?> inner) {
+            maps.put(key, withoutValues(inner));
+          } else if (value.equals(List.of())) {
+            maps.put(key, value);
+          }
+        });
     return maps;
   }
 
@@ -135,12 +134,11 @@ public final class Differences {
     }
     String around = path.isEmpty() ? "" : path.replaceFirst("(^|[./])(steps|branches|body)$", "$1");
     before.forEach((name, value) -> part(under(around, name), value, after.get(name)));
-    after.forEach(
-        (name, value) -> {
-          if (!before.containsKey(name)) {
-            part(under(around, name), null, value);
-          }
-        });
+    after.forEach((name, value) -> {
+      if (!before.containsKey(name)) {
+        part(under(around, name), null, value);
+      }
+    });
     List<String> kept = before.keySet().stream().filter(after::containsKey).toList();
     List<String> now = after.keySet().stream().filter(before::containsKey).toList();
     if (!kept.equals(now)) {

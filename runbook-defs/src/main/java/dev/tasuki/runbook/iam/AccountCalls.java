@@ -101,9 +101,8 @@ final class AccountCalls {
     boolean here =
         step.cover()
             .target()
-            .map(
-                target ->
-                    targets.stream().anyMatch(name -> Wildcards.fits(pattern(target.text()), name)))
+            .map(target ->
+                targets.stream().anyMatch(name -> Wildcards.fits(pattern(target.text()), name)))
             .orElse(around);
     List<GuardUse> guards =
         Stream.concat(inherited.stream(), step.cover().guards().stream()).toList();
@@ -126,10 +125,9 @@ final class AccountCalls {
     ActionContract<?, ?> contract =
         catalogue
             .find(action)
-            .orElseThrow(
-                () ->
-                    new RunbookException(
-                        RunbookError.ACTION_UNKNOWN, UnknownActions.explained(action, catalogue)));
+            .orElseThrow(() ->
+                new RunbookException(
+                    RunbookError.ACTION_UNKNOWN, UnknownActions.explained(action, catalogue)));
     ContractFacts facts = contract.facts(with);
     calls.add(new WrittenCall(facts, Json.tree(patterns(with, Map.of())), here));
     return facts;

@@ -31,11 +31,10 @@ public final class AccountScope {
         clusters.stream()
             .flatMap(
                 cluster -> Stream.concat(Stream.of(cluster.access()), cluster.change().stream()))
-            .flatMap(
-                access ->
-                    access.login() instanceof ClusterAccess.Login.Eks eks
-                        ? eks.role().stream()
-                        : Stream.empty())
+            .flatMap(access ->
+                access.login() instanceof ClusterAccess.Login.Eks eks
+                    ? eks.role().stream()
+                    : Stream.empty())
             .filter(arn -> arn.contains("::" + account.id() + ":"));
     return Stream.concat(
             Stream.concat(account.read().stream(), account.change().stream()).map(AccountRole::arn),

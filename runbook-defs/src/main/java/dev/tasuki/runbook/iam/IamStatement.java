@@ -26,17 +26,16 @@ public record IamStatement(
   /** Has AWS itself refuse these actions on what has a protected tag. */
   static List<IamStatement> denyProtected(List<String> actions, AccountLimits limits) {
     return limits.protectedTags().entrySet().stream()
-        .map(
-            tag ->
-                new IamStatement(
-                    false,
-                    actions,
-                    ResourceArns.ANY,
-                    Map.of(
-                        "StringLike",
-                        Map.of("aws:ResourceTag/" + tag.getKey(), tag.getValue()),
-                        "Bool",
-                        Map.of("aws:ViaAWSService", "false"))))
+        .map(tag ->
+            new IamStatement(
+                false,
+                actions,
+                ResourceArns.ANY,
+                Map.of(
+                    "StringLike",
+                    Map.of("aws:ResourceTag/" + tag.getKey(), tag.getValue()),
+                    "Bool",
+                    Map.of("aws:ViaAWSService", "false"))))
         .toList();
   }
 

@@ -80,17 +80,13 @@ public final class IdentityRights {
   private static List<IamStatement> statements(
       SortedMap<String, SortedSet<String>> resources, Map<String, Object> condition) {
     Map<List<String>, List<String>> actions = new LinkedHashMap<>();
-    resources.forEach(
-        (action, arns) ->
-            Lists.partition(
-                    arns.contains("*") ? ResourceArns.ANY : List.copyOf(arns), MOST_RESOURCES)
-                .forEach(
-                    some -> actions.computeIfAbsent(some, _ -> new ArrayList<>()).add(action)));
+    resources.forEach((action, arns) ->
+        Lists.partition(arns.contains("*") ? ResourceArns.ANY : List.copyOf(arns), MOST_RESOURCES)
+            .forEach(some -> actions.computeIfAbsent(some, _ -> new ArrayList<>()).add(action)));
     List<IamStatement> statements = new ArrayList<>();
-    actions.forEach(
-        (arns, all) ->
-            Lists.partition(all, MOST_ACTIONS)
-                .forEach(some -> statements.add(new IamStatement(true, some, arns, condition))));
+    actions.forEach((arns, all) ->
+        Lists.partition(all, MOST_ACTIONS)
+            .forEach(some -> statements.add(new IamStatement(true, some, arns, condition))));
     return statements;
   }
 
@@ -99,9 +95,8 @@ public final class IdentityRights {
     List<IamStatement> all = new ArrayList<>(denied);
     all.addAll(direct());
     Lists.partition(List.copyOf(byService), MOST_ACTIONS)
-        .forEach(
-            some ->
-                all.add(new IamStatement(true, some, ResourceArns.ANY, IamStatement.BY_SERVICE)));
+        .forEach(some ->
+            all.add(new IamStatement(true, some, ResourceArns.ANY, IamStatement.BY_SERVICE)));
     List<Map<String, Object>> policies = new ArrayList<>();
     int from = 0;
     for (int to = 1; to <= all.size(); to++) {

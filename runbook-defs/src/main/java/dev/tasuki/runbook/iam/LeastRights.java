@@ -70,11 +70,10 @@ public final class LeastRights {
     allowRings(configuration);
     for (String action : change.actions()) {
       LimitReads.before(action, account.limits())
-          .forEach(
-              needed ->
-                  change
-                      .neededBy(action)
-                      .forEach(runbook -> read.allow(needed, ResourceArns.ANY, runbook)));
+          .forEach(needed ->
+              change
+                  .neededBy(action)
+                  .forEach(runbook -> read.allow(needed, ResourceArns.ANY, runbook)));
     }
     read.allow(
         "iam:SimulatePrincipalPolicy",
@@ -95,10 +94,8 @@ public final class LeastRights {
                 "ListOrganizationalUnitsForParent",
                 "ListAccountsForParent",
                 "ListParents")
-            .forEach(
-                operation ->
-                    read.allow(
-                        "organizations:" + operation, ResourceArns.ANY, "ring " + ring.name()));
+            .forEach(operation ->
+                read.allow("organizations:" + operation, ResourceArns.ANY, "ring " + ring.name()));
       }
       if (ring.waves().stream()
           .flatMap(wave -> wave.targets().stream())
@@ -142,9 +139,8 @@ public final class LeastRights {
     }
     List<String> actions =
         call.facts().permissions().stream()
-            .flatMap(
-                needed ->
-                    needed instanceof Permission.Iam iam ? Stream.of(iam.action()) : Stream.empty())
+            .flatMap(needed ->
+                needed instanceof Permission.Iam iam ? Stream.of(iam.action()) : Stream.empty())
             .toList();
     IdentityRights acting = acting(call);
     List<RequestText> texts = RequestText.in(call.inputs());
@@ -236,13 +232,12 @@ public final class LeastRights {
             PresentRead.of(service, operation),
             row.probe().map(ReviewedRow.EffectRead::read))
         .flatMap(Optional::stream)
-        .forEach(
-            look ->
-                request(
-                    read,
-                    service.operation(look.operation()),
-                    AccountCalls.patterns(look.with(), Map.of("params", params)),
-                    runbook));
+        .forEach(look ->
+            request(
+                read,
+                service.operation(look.operation()),
+                AccountCalls.patterns(look.with(), Map.of("params", params)),
+                runbook));
   }
 
   private void request(
@@ -301,17 +296,15 @@ public final class LeastRights {
   private List<String> resources(IamAction action, List<RequestText> texts) {
     // A principal is a user or a role, and the action for the other kind is not needed.
     return texts.stream()
-        .filter(
-            text ->
-                action.action().startsWith("iam:")
-                    && text.field().equals("principal")
-                    && text.value().matches("arn:[a-z-]+:iam::[\\d*]+:(role|user)/[\\w+=,.@/*-]+"))
+        .filter(text ->
+            action.action().startsWith("iam:")
+                && text.field().equals("principal")
+                && text.value().matches("arn:[a-z-]+:iam::[\\d*]+:(role|user)/[\\w+=,.@/*-]+"))
         .findFirst()
-        .map(
-            principal ->
-                action.action().contains(principal.value().contains(":role/") ? "User" : "Role")
-                    ? List.<String>of()
-                    : List.of(principal.value()))
+        .map(principal ->
+            action.action().contains(principal.value().contains(":role/") ? "User" : "Role")
+                ? List.<String>of()
+                : List.of(principal.value()))
         .orElseGet(() -> arns.of(action, texts));
   }
 

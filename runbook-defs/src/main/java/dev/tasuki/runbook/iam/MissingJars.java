@@ -38,13 +38,12 @@ public final class MissingJars {
   /** Warnings, not errors: the worker that runs it may have other jars than this machine. */
   public List<Problem> warnings(CheckedRunbook runbook) {
     return neededBy(runbook).stream()
-        .map(
-            jar ->
-                Problem.warning(
-                        RunbookError.TOOL_MISSING,
-                        Place.ofFile(runbook.source().file()),
-                        Text.of("jar.missing", jar))
-                    .withHint(Text.of("jar.missing.hint")))
+        .map(jar ->
+            Problem.warning(
+                    RunbookError.TOOL_MISSING,
+                    Place.ofFile(runbook.source().file()),
+                    Text.of("jar.missing", jar))
+                .withHint(Text.of("jar.missing.hint")))
         .toList();
   }
 
@@ -63,9 +62,8 @@ public final class MissingJars {
     return AwsServices.find(parts[0])
         .filter(named -> named.findOperation(parts[1]).isPresent())
         .map(service::equals)
-        .orElseGet(
-            () ->
-                service.metadata().iamPrefix().equals(parts[0])
-                    && service.findOperation(parts[1]).isPresent());
+        .orElseGet(() ->
+            service.metadata().iamPrefix().equals(parts[0])
+                && service.findOperation(parts[1]).isPresent());
   }
 }

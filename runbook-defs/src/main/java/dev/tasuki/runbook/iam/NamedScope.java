@@ -22,11 +22,10 @@ record NamedScope(Account account) {
         && !types.isEmpty()
         && List.of("role", "user").containsAll(types)) {
       return types.stream()
-          .flatMap(
-              type ->
-                  orAny(account.limits().principals()).stream()
-                      .flatMap(name -> withPath(name).stream())
-                      .map(name -> principal(type + "/" + name)))
+          .flatMap(type ->
+              orAny(account.limits().principals()).stream()
+                  .flatMap(name -> withPath(name).stream())
+                  .map(name -> principal(type + "/" + name)))
           .toList();
     }
     return ResourceArns.ANY;

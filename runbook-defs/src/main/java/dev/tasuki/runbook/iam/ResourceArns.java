@@ -149,11 +149,10 @@ public record ResourceArns(String partition, String region, String account) {
       return List.of();
     }
     return texts.stream()
-        .filter(
-            text ->
-                text.field().endsWith(names.getFirst())
-                    || (names.contains(text.field())
-                        && (text.path().size() == 1 || text.field().endsWith("id"))))
+        .filter(text ->
+            text.field().endsWith(names.getFirst())
+                || (names.contains(text.field())
+                    && (text.path().size() == 1 || text.field().endsWith("id"))))
         .map(RequestText::value)
         .distinct()
         .toList();

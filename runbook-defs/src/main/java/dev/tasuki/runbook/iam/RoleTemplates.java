@@ -162,11 +162,11 @@ public final class RoleTemplates {
   private static String variable(String name, String description) {
     return """
 
-        variable "%s" {
-          description = "%s"
-          type        = string
-        }
-        """
+    variable "%s" {
+      description = "%s"
+      type        = string
+    }
+    """
         .formatted(name, description);
   }
 
@@ -209,10 +209,8 @@ public final class RoleTemplates {
     assume.put("Action", "sts:AssumeRole");
     mark.put("Action", List.of("sts:SetSourceIdentity", "sts:TagSession"));
     role.externalId()
-        .ifPresent(
-            _ ->
-                assume.put(
-                    "Condition", Map.of("StringEquals", Map.of("sts:ExternalId", externalId))));
+        .ifPresent(_ ->
+            assume.put("Condition", Map.of("StringEquals", Map.of("sts:ExternalId", externalId))));
     return Map.of("Version", "2012-10-17", "Statement", List.of(assume, mark));
   }
 

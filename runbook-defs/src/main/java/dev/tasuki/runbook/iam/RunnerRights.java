@@ -52,11 +52,10 @@ public record RunnerRights(Account account, IdentityRights read, IdentityRights 
     change.allow(
         SEND,
         ssm.instances().stream()
-            .map(
-                id ->
-                    id.startsWith("mi-")
-                        ? arn("ssm", region, "managed-instance/" + id)
-                        : arn("ec2", region, "instance/" + id))
+            .map(id ->
+                id.startsWith("mi-")
+                    ? arn("ssm", region, "managed-instance/" + id)
+                    : arn("ec2", region, "instance/" + id))
             .toList(),
         runbook);
     if (!ssm.ec2Tags().isEmpty()) {

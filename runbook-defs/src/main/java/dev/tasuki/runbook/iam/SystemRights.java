@@ -98,15 +98,13 @@ public record SystemRights(
     for (NamedSystem system : configuration.systems().of(SystemKind.HTTP)) {
       if (system.setting("account").equals(Optional.of(account.name()))) {
         system.requests().stream()
-            .filter(
-                request ->
-                    request.is(
-                        step.getOrDefault("system", ""),
-                        step.getOrDefault("method", ""),
-                        step.getOrDefault("path", "")))
-            .forEach(
-                request ->
-                    new SignedRequestRights(account, system, request).addTo(read, change, runbook));
+            .filter(request ->
+                request.is(
+                    step.getOrDefault("system", ""),
+                    step.getOrDefault("method", ""),
+                    step.getOrDefault("path", "")))
+            .forEach(request ->
+                new SignedRequestRights(account, system, request).addTo(read, change, runbook));
       }
     }
   }
@@ -167,26 +165,23 @@ public record SystemRights(
     Stream<String> allowed =
         probe
             ? configuration.probes().allow().stream()
-                .filter(
-                    hosts ->
-                        hosts.account().isEmpty()
-                            ? call.here()
-                            : hosts.account().equals(account.name()))
+                .filter(hosts ->
+                    hosts.account().isEmpty()
+                        ? call.here()
+                        : hosts.account().equals(account.name()))
                 .flatMap(hosts -> hosts.secrets().stream())
             : account.limits().secrets().stream().filter(_ -> call.here());
     List<String> named =
         RequestText.in(call.inputs()).stream()
-            .filter(
-                text ->
-                    probe
-                        || text.value().startsWith(SECRET)
-                        || text.toString().matches(".*(secret|password|token|credential|value).*"))
+            .filter(text ->
+                probe
+                    || text.value().startsWith(SECRET)
+                    || text.toString().matches(".*(secret|password|token|credential|value).*"))
             .map(RequestText::value)
             .toList();
-    return allowed.filter(
-        reference ->
-            reference.startsWith(SECRET)
-                && named.stream().anyMatch(pattern -> Wildcards.fits(pattern, reference)));
+    return allowed.filter(reference ->
+        reference.startsWith(SECRET)
+            && named.stream().anyMatch(pattern -> Wildcards.fits(pattern, reference)));
   }
 
   private void secret(String reference, String runbook) {

@@ -38,26 +38,23 @@ public final class ChangedInputs {
       String action, SortedMap<String, Object> input, SortedMap<String, Object> changes) {
     SortedMap<String, Object> typed = new TreeMap<>(changes);
     facts(action, input)
-        .ifPresent(
-            facts ->
-                typed.replaceAll(
-                    (name, value) ->
-                        facts
-                            .schema()
-                            .input(name)
-                            .map(known -> TypedText.read(known.type(), value))
-                            .orElse(value)));
+        .ifPresent(facts ->
+            typed.replaceAll((name, value) ->
+                facts
+                    .schema()
+                    .input(name)
+                    .map(known -> TypedText.read(known.type(), value))
+                    .orElse(value)));
     return typed;
   }
 
   private Optional<ContractFacts> facts(String action, SortedMap<String, Object> input) {
     return catalogue
         .find(action)
-        .flatMap(
-            contract ->
-                contract.choose(input) instanceof ContractFacts facts
-                    ? Optional.of(facts)
-                    : Optional.empty());
+        .flatMap(contract ->
+            contract.choose(input) instanceof ContractFacts facts
+                ? Optional.of(facts)
+                : Optional.empty());
   }
 
   /** Everything that is wrong with the changes; empty if nothing is. */
@@ -81,10 +78,8 @@ public final class ChangedInputs {
     return facts
         .declared()
         .map(pinned -> complaints(facts.name(), pinned.inputs(), Set.of(), input, changes))
-        .orElseGet(
-            () ->
-                new ChangedInputs(StandardCatalogue.get())
-                    .complaints(facts.name(), input, changes));
+        .orElseGet(() ->
+            new ChangedInputs(StandardCatalogue.get()).complaints(facts.name(), input, changes));
   }
 
   private static List<Text> complaints(
@@ -95,24 +90,23 @@ public final class ChangedInputs {
       SortedMap<String, Object> changes) {
     List<Text> complaints = new ArrayList<>();
     List<String> names = inputs.stream().map(ContractSchema.Input::name).toList();
-    changes.forEach(
-        (name, value) -> {
-          Optional<ContractSchema.Input> input =
-              inputs.stream().filter(one -> one.name().equals(name)).findFirst();
-          if (input.isEmpty()) {
-            complaints.add(
-                Text.of("retry.unknown-input", action, InputFit.shown(name))
-                    .then(NearestName.hint(name, names, Text.of("known.inputs"))));
-          } else if (input.get().constant() || constants.contains(name)) {
-            complaints.add(Text.of("retry.constant-input", name));
-          } else if (ScriptRules.applyTo(action)
-              && before.get(name) instanceof Map
-              && !ScriptRules.sameNames(name, before, changes)) {
-            complaints.add(Text.of("script-step.retry.names", name));
-          } else {
-            complaints.addAll(new InputFit(input.get()).complaints(value));
-          }
-        });
+    changes.forEach((name, value) -> {
+      Optional<ContractSchema.Input> input =
+          inputs.stream().filter(one -> one.name().equals(name)).findFirst();
+      if (input.isEmpty()) {
+        complaints.add(
+            Text.of("retry.unknown-input", action, InputFit.shown(name))
+                .then(NearestName.hint(name, names, Text.of("known.inputs"))));
+      } else if (input.get().constant() || constants.contains(name)) {
+        complaints.add(Text.of("retry.constant-input", name));
+      } else if (ScriptRules.applyTo(action)
+          && before.get(name) instanceof Map
+          && !ScriptRules.sameNames(name, before, changes)) {
+        complaints.add(Text.of("script-step.retry.names", name));
+      } else {
+        complaints.addAll(new InputFit(input.get()).complaints(value));
+      }
+    });
     return complaints;
   }
 }

@@ -79,24 +79,21 @@ public record FilledAnswer(SortedMap<String, ValueType> fields, boolean open) {
         complaints.add(Text.of("by-hand.field-missing", name, name, type(name).word()));
       }
     }
-    given.forEach(
-        (name, value) -> {
-          if (!open && !fields.containsKey(name)) {
-            complaints.add(
-                Text.of("by-hand.unknown-field", InputFit.shown(name))
-                    .then(NearestName.hint(name, fields.keySet(), Text.of("known.fields"))));
-            return;
-          }
-          AnswerCompletion.complete(type(name), new TreeMap<>(), value)
-              .flaws()
-              .forEach(
-                  flaw ->
-                      complaints.add(
-                          flaw.path().isEmpty()
-                              ? Text.of("answer.given-field", name, flaw.message())
-                              : Text.of(
-                                  "answer.given-field-at", name, flaw.path(), flaw.message())));
-        });
+    given.forEach((name, value) -> {
+      if (!open && !fields.containsKey(name)) {
+        complaints.add(
+            Text.of("by-hand.unknown-field", InputFit.shown(name))
+                .then(NearestName.hint(name, fields.keySet(), Text.of("known.fields"))));
+        return;
+      }
+      AnswerCompletion.complete(type(name), new TreeMap<>(), value)
+          .flaws()
+          .forEach(flaw ->
+              complaints.add(
+                  flaw.path().isEmpty()
+                      ? Text.of("answer.given-field", name, flaw.message())
+                      : Text.of("answer.given-field-at", name, flaw.path(), flaw.message())));
+    });
     return complaints;
   }
 }

@@ -82,11 +82,9 @@ public final class GivenInputs {
       }
       case ValueType.Structure structure when value instanceof Map<?, ?> fields -> {
         SortedMap<String, Object> values = new TreeMap<>();
-        fields.forEach(
-            (name, item) ->
-                values.put(
-                    name.toString(),
-                    typed(item, FilledAnswer.fieldType(structure, name.toString()))));
+        fields.forEach((name, item) ->
+            values.put(
+                name.toString(), typed(item, FilledAnswer.fieldType(structure, name.toString()))));
         yield values;
       }
       default -> value;

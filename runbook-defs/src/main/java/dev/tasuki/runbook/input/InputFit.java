@@ -78,15 +78,14 @@ final class InputFit {
   }
 
   private void fields(Map<?, ?> given) {
-    given.forEach(
-        (name, value) ->
-            input
-                .field(String.valueOf(name))
-                .ifPresentOrElse(
-                    field -> complaints.addAll(new InputFit(field).complaints(value)),
-                    () ->
-                        complaints.add(
-                            Text.of("field.unknown", input.name(), shown(String.valueOf(name))))));
+    given.forEach((name, value) ->
+        input
+            .field(String.valueOf(name))
+            .ifPresentOrElse(
+                field -> complaints.addAll(new InputFit(field).complaints(value)),
+                () ->
+                    complaints.add(
+                        Text.of("field.unknown", input.name(), shown(String.valueOf(name))))));
     for (ContractSchema.Input field : input.fields()) {
       if (field.required() && !given.containsKey(field.name())) {
         complaints.add(
@@ -103,11 +102,10 @@ final class InputFit {
 
     new InputLimits(input, InputFit::shown)
         .brokenBy(type, value)
-        .map(
-            broken ->
-                broken.kind() == LimitKind.PATTERN
-                    ? broken.message().then(Text.of("input.given-example", input.example()))
-                    : broken.message())
+        .map(broken ->
+            broken.kind() == LimitKind.PATTERN
+                ? broken.message().then(Text.of("input.given-example", input.example()))
+                : broken.message())
         .ifPresent(complaints::add);
   }
 

@@ -86,13 +86,12 @@ public final class Inputs {
         || input.type() instanceof ValueType.Structure) {
       return input
           .preset()
-          .flatMap(
-              preset ->
-                  PRESETS.computeIfAbsent(
-                      preset,
-                      text ->
-                          YamlReader.read(new SourceText(input.name(), text), new Problems())
-                              .map(YamlNode::toJson)));
+          .flatMap(preset ->
+              PRESETS.computeIfAbsent(
+                  preset,
+                  text ->
+                      YamlReader.read(new SourceText(input.name(), text), new Problems())
+                          .map(YamlNode::toJson)));
     }
     return input.preset().map(Object.class::cast);
   }

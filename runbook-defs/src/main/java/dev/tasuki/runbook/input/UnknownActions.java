@@ -31,9 +31,8 @@ public final class UnknownActions {
         refused.problems().stream()
             .filter(problem -> !refused.byAction().containsValue(problem))
             .max(Comparator.comparing(problem -> mentions(problem, plugin)))
-            .map(
-                problem ->
-                    Text.of("action.perhaps-unusable", problem.place().file(), withHint(problem)));
+            .map(problem ->
+                Text.of("action.perhaps-unusable", problem.place().file(), withHint(problem)));
     Text elsewhere =
         broken
             .or(() -> refused.folder().map(folder -> Text.of("action.in-no-jar", folder)))

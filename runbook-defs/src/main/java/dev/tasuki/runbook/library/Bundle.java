@@ -99,12 +99,9 @@ public record Bundle(
   public List<SourceText> sources() {
     return files.entrySet().stream()
         .filter(file -> RunbookFolders.isYamlName(file.getKey()))
-        .map(
-            file ->
-                new SourceText(
-                    PLACE + file.getKey(),
-                    file.getValue(),
-                    FilesBeside.among(files, file.getKey())))
+        .map(file ->
+            new SourceText(
+                PLACE + file.getKey(), file.getValue(), FilesBeside.among(files, file.getKey())))
         .toList();
   }
 

@@ -56,17 +56,16 @@ public record BundledFiles(
   private static SortedMap<String, SourceText> scripts(SortedMap<String, SourceText> files) {
     SortedMap<String, SourceText> scripts = new TreeMap<>();
     for (NamedScripts.Named script : NamedScripts.in(files.values())) {
-      files.forEach(
-          (path, source) -> {
-            if (source.equals(script.by()) && script.text().isPresent()) {
-              String name = Path.of(source.file()).resolveSibling(script.path()).toString();
-              SourceText text = new SourceText(name, script.text().get());
-              String packed = FilesBeside.sibling(path, script.path());
-              if (!text.equals(scripts.get(packed))) {
-                add(scripts, packed, text);
-              }
-            }
-          });
+      files.forEach((path, source) -> {
+        if (source.equals(script.by()) && script.text().isPresent()) {
+          String name = Path.of(source.file()).resolveSibling(script.path()).toString();
+          SourceText text = new SourceText(name, script.text().get());
+          String packed = FilesBeside.sibling(path, script.path());
+          if (!text.equals(scripts.get(packed))) {
+            add(scripts, packed, text);
+          }
+        }
+      });
     }
     return scripts;
   }

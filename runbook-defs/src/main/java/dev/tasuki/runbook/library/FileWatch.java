@@ -71,9 +71,8 @@ public final class FileWatch {
     SortedMap<Path, FileTime> before = known;
     known = now;
     return Stream.concat(now.keySet().stream(), before.keySet().stream())
-        .filter(
-            path ->
-                !Optional.ofNullable(now.get(path)).equals(Optional.ofNullable(before.get(path))))
+        .filter(path ->
+            !Optional.ofNullable(now.get(path)).equals(Optional.ofNullable(before.get(path))))
         .findFirst();
   }
 

@@ -30,11 +30,10 @@ final class NamedScripts {
   }
 
   private static SourceText recording(SourceText source, List<Named> named) {
-    return source.with(
-        (path, problems) -> {
-          Optional<String> text = source.beside().read(path, problems);
-          named.add(new Named(source, path, text));
-          return text;
-        });
+    return source.with((path, problems) -> {
+      Optional<String> text = source.beside().read(path, problems);
+      named.add(new Named(source, path, text));
+      return text;
+    });
   }
 }

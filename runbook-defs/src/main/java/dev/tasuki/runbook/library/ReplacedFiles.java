@@ -60,12 +60,11 @@ final class ReplacedFiles {
     if (!silent.isEmpty()) {
       List<List<SourceText>> layers = List.of(List.of(), ShippedFiles.needed(loaded, List.of()));
       Map<String, CheckedRunbook> runbooks = FilesChecker.check(layers, catalogue).runbooks();
-      silent.forEach(
-          (file, use) -> {
-            SortedSet<String> changed = users(use, runbooks);
-            changed.retainAll(loaded);
-            warnings.add(silentReplacement(file, use, changed));
-          });
+      silent.forEach((file, use) -> {
+        SortedSet<String> changed = users(use, runbooks);
+        changed.retainAll(loaded);
+        warnings.add(silentReplacement(file, use, changed));
+      });
     }
     return warnings;
   }
@@ -73,15 +72,13 @@ final class ReplacedFiles {
   /** The runbooks that are the given file, run it, or have a child that does. */
   private static SortedSet<String> users(Use used, Map<String, CheckedRunbook> runbooks) {
     SortedSet<String> users = new TreeSet<>();
-    runbooks.forEach(
-        (id, runbook) -> {
-          if (Stream.concat(Stream.of(id), runbook.pin().runbooks().keySet().stream())
-              .flatMap(one -> Stream.ofNullable(runbooks.get(one)))
-              .anyMatch(
-                  one -> one.definition().id().equals(used.id()) || one.uses().contains(used))) {
-            users.add(id);
-          }
-        });
+    runbooks.forEach((id, runbook) -> {
+      if (Stream.concat(Stream.of(id), runbook.pin().runbooks().keySet().stream())
+          .flatMap(one -> Stream.ofNullable(runbooks.get(one)))
+          .anyMatch(one -> one.definition().id().equals(used.id()) || one.uses().contains(used))) {
+        users.add(id);
+      }
+    });
     return users;
   }
 

@@ -71,18 +71,17 @@ public record RunbookFiles(
   private static SourceText readingOnce(SourceText source) {
     record Reading(Optional<String> text, List<Problem> problems) {}
     Map<String, Reading> readings = new ConcurrentHashMap<>();
-    return source.with(
-        (path, problems) -> {
-          Reading reading =
-              readings.computeIfAbsent(
-                  path,
-                  _ -> {
-                    Problems found = new Problems();
-                    return new Reading(source.beside().read(path, found), found.sorted());
-                  });
-          problems.addAll(reading.problems());
-          return reading.text();
-        });
+    return source.with((path, problems) -> {
+      Reading reading =
+          readings.computeIfAbsent(
+              path,
+              _ -> {
+                Problems found = new Problems();
+                return new Reading(source.beside().read(path, found), found.sorted());
+              });
+      problems.addAll(reading.problems());
+      return reading.text();
+    });
   }
 
   public RunbookFiles at(BranchCommit where) {
@@ -101,9 +100,8 @@ public record RunbookFiles(
   public SortedMap<String, String> texts() {
     SortedMap<String, String> texts = new TreeMap<>();
     sources.forEach(source -> texts.put(source.file(), source.content()));
-    scripts.forEach(
-        (file, named) ->
-            named.forEach((path, text) -> texts.put(FilesBeside.sibling(file, path), text)));
+    scripts.forEach((file, named) ->
+        named.forEach((path, text) -> texts.put(FilesBeside.sibling(file, path), text)));
     return texts;
   }
 }

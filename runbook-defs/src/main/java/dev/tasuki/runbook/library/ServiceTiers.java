@@ -62,16 +62,13 @@ public final class ServiceTiers {
         .filter(text -> !text.isBlank())
         .limit(1)
         .filter(text -> ServiceTier.of(text).isEmpty())
-        .map(
-            text ->
-                Problem.warning(
-                        RunbookError.CONFIGURATION_INVALID,
-                        Place.ofFile(file.toString()),
-                        Text.of(
-                            "tier.unreadable",
-                            line(text),
-                            line(entity.at("/metadata/name").asText())))
-                    .withHint(Text.of("tier.unreadable.hint")));
+        .map(text ->
+            Problem.warning(
+                    RunbookError.CONFIGURATION_INVALID,
+                    Place.ofFile(file.toString()),
+                    Text.of(
+                        "tier.unreadable", line(text), line(entity.at("/metadata/name").asText())))
+                .withHint(Text.of("tier.unreadable.hint")));
   }
 
   private static Problem unread(Path file, Exception cause) {

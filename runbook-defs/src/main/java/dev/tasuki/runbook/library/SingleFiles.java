@@ -121,11 +121,10 @@ public final class SingleFiles {
     SdkJars.installed()
         .filter(jars -> !Installation.at(jars.core().resolveSibling("..").normalize()).isSmall())
         .map(MissingJars::new)
-        .ifPresent(
-            missing ->
-                customised.runbooks().values().stream()
-                    .filter(runbook -> names.contains(runbook.source().file()))
-                    .forEach(runbook -> problems.addAll(missing.warnings(runbook))));
+        .ifPresent(missing ->
+            customised.runbooks().values().stream()
+                .filter(runbook -> names.contains(runbook.source().file()))
+                .forEach(runbook -> problems.addAll(missing.warnings(runbook))));
     EachFile.map(
             files.stream().filter(file -> file.file().endsWith(TEST)).toList(),
             file -> problemsOfTest(file, Library.tested(customised.runbooks(), checked.unsound())))

@@ -99,12 +99,11 @@ public final class Linker {
             directory
                 .runnable(use.id())
                 .filter(child -> !runbooks.containsKey(use.id()))
-                .ifPresent(
-                    child -> {
-                      ParsedRunbook parsed = copied(child).parsed();
-                      runbooks.put(use.id(), parsed);
-                      open.addAll(new Names(parsed, Optional.empty()).all());
-                    });
+                .ifPresent(child -> {
+                  ParsedRunbook parsed = copied(child).parsed();
+                  runbooks.put(use.id(), parsed);
+                  open.addAll(new Names(parsed, Optional.empty()).all());
+                });
         case BLOCK, SKELETON, TEST, TEXTS -> {}
       }
     }

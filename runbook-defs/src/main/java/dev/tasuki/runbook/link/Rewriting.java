@@ -42,11 +42,10 @@ abstract class Rewriting {
       Step inside = inside(step);
       made(inside, step);
       own(inside)
-          .ifPresent(
-              now -> {
-                made(now, step);
-                all.add(now);
-              });
+          .ifPresent(now -> {
+            made(now, step);
+            all.add(now);
+          });
     }
     return all;
   }

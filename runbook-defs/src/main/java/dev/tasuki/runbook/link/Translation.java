@@ -147,10 +147,8 @@ public final class Translation {
     private Cover cover(String name, Cover cover) {
       return cover
           .gate()
-          .map(
-              g ->
-                  new Gate(
-                      template(name + ".gate", g.ask()), g.approvers(), g.expires(), g.onDenied()))
+          .map(g ->
+              new Gate(template(name + ".gate", g.ask()), g.approvers(), g.expires(), g.onDenied()))
           .map(cover::with)
           .orElse(cover);
     }

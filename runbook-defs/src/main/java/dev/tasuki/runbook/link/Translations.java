@@ -60,17 +60,15 @@ public final class Translations {
         EachFile.map(files, file -> judged(file, checkedByBuild.test(file), directory))) {
       problems.addAll(one.problems());
       one.words()
-          .forEach(
-              (english, japanese) ->
-                  all.words
-                      .computeIfAbsent(one.file().id().orElseThrow(), _ -> new TreeMap<>())
-                      .putIfAbsent(english, japanese));
+          .forEach((english, japanese) ->
+              all.words
+                  .computeIfAbsent(one.file().id().orElseThrow(), _ -> new TreeMap<>())
+                  .putIfAbsent(english, japanese));
       one.given()
-          .ifPresent(
-              given ->
-                  all.texts
-                      .computeIfAbsent(one.file().language().text(), language -> new TreeMap<>())
-                      .putIfAbsent(one.file().id().orElseThrow(), given));
+          .ifPresent(given ->
+              all.texts
+                  .computeIfAbsent(one.file().language().text(), language -> new TreeMap<>())
+                  .putIfAbsent(one.file().id().orElseThrow(), given));
     }
     return all;
   }

@@ -141,17 +141,16 @@ final class TypedInputs extends Rewriting {
         .probe(
             action
                 .probe()
-                .map(
-                    probe ->
-                        new Probe(
-                            probe.action(),
-                            typed(
-                                action,
-                                probe.with(),
-                                of(probe.action(), probe.with()),
-                                "probe",
-                                "with"),
-                            probe.happened())))
+                .map(probe ->
+                    new Probe(
+                        probe.action(),
+                        typed(
+                            action,
+                            probe.with(),
+                            of(probe.action(), probe.with()),
+                            "probe",
+                            "with"),
+                        probe.happened())))
         .build();
   }
 

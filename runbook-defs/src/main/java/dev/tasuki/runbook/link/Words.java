@@ -76,10 +76,8 @@ public final class Words {
 
     SortedMap<String, Expression> values(SortedMap<String, Expression> written) {
       SortedMap<String, Expression> all = new TreeMap<>(written);
-      all.replaceAll(
-          (_, value) ->
-              new Expression(
-                  PhraseTexts.expanded(value.text(), phrase -> japanese.apply(id, phrase))));
+      all.replaceAll((_, value) ->
+          new Expression(PhraseTexts.expanded(value.text(), phrase -> japanese.apply(id, phrase))));
       return all;
     }
 

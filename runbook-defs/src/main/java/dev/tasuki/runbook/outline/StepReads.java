@@ -78,23 +78,21 @@ public final class StepReads {
     templates(action.timeout());
     action
         .until()
-        .ifPresent(
-            until -> {
-              expression(until.condition());
-              until.giveUp().ifPresent(this::expression);
-              templates(until.status());
-              templates(until.giveUpMessage());
-              template(until.every());
-              template(until.stable());
-              template(until.within());
-            });
+        .ifPresent(until -> {
+          expression(until.condition());
+          until.giveUp().ifPresent(this::expression);
+          templates(until.status());
+          templates(until.giveUpMessage());
+          template(until.every());
+          template(until.stable());
+          template(until.within());
+        });
     action
         .probe()
-        .ifPresent(
-            probe -> {
-              tree(probe.with());
-              expression(probe.happened());
-            });
+        .ifPresent(probe -> {
+          tree(probe.with());
+          expression(probe.happened());
+        });
   }
 
   private void ask(Step.Ask ask) {

@@ -119,15 +119,12 @@ public final class ParameterValues {
       if (!known.contains(name)) {
         complaints.add(
             givenTwice(parameters, name)
-                .orElseGet(
-                    () ->
-                        new Complaint(
-                            name,
-                            Text.of(
-                                ofForm ? "form.field.unknown" : "argument.unknown",
-                                owner,
-                                shown(name)),
-                            NearestName.hint(name, known, Text.of("known.parameters")))));
+                .orElseGet(() ->
+                    new Complaint(
+                        name,
+                        Text.of(
+                            ofForm ? "form.field.unknown" : "argument.unknown", owner, shown(name)),
+                        NearestName.hint(name, known, Text.of("known.parameters")))));
       }
     }
     return new Checked(values, complaints);
@@ -163,12 +160,11 @@ public final class ParameterValues {
     return parameters.stream()
         .filter(parameter -> parameter.formerly().equals(Optional.of(name)))
         .findFirst()
-        .map(
-            parameter ->
-                new Complaint(
-                    name,
-                    Text.of("parameter.both-names", parameter.name(), name),
-                    Optional.of(Text.of("parameter.both-names.hint", parameter.name()))));
+        .map(parameter ->
+            new Complaint(
+                name,
+                Text.of("parameter.both-names", parameter.name(), name),
+                Optional.of(Text.of("parameter.both-names.hint", parameter.name()))));
   }
 
   private static Complaint missing(Parameter parameter, boolean ofForm) {
@@ -177,19 +173,15 @@ public final class ParameterValues {
         parameter.name(),
         parameter
             .description()
-            .map(
-                what ->
-                    Text.of(
-                        ofForm ? "form.field.missing-described" : "parameter.missing-described",
-                        parameter.name(),
-                        type,
-                        what))
-            .orElseGet(
-                () ->
-                    Text.of(
-                        ofForm ? "form.field.missing" : "parameter.missing",
-                        parameter.name(),
-                        type)),
+            .map(what ->
+                Text.of(
+                    ofForm ? "form.field.missing-described" : "parameter.missing-described",
+                    parameter.name(),
+                    type,
+                    what))
+            .orElseGet(() ->
+                Text.of(
+                    ofForm ? "form.field.missing" : "parameter.missing", parameter.name(), type)),
         Optional.of(
             parameter.type() == ParameterType.FILE
                 ? Text.of("parameter.missing.file-hint", parameter.name())

@@ -51,19 +51,17 @@ public final class DefaultRegion {
     this.catalogue = catalogue;
     for (YamlFile file : files) {
       file.defines()
-          .ifPresent(
-              id ->
-                  (file.kind().orElseThrow() == FileKind.GUARD ? guardTakesIt : runnableTakesIt)
-                      .putIfAbsent(id, declaresRegion(file)));
+          .ifPresent(id ->
+              (file.kind().orElseThrow() == FileKind.GUARD ? guardTakesIt : runnableTakesIt)
+                  .putIfAbsent(id, declaresRegion(file)));
     }
   }
 
   private static boolean declaresRegion(YamlFile file) {
     return file.mapping()
         .flatMap(root -> root.entry("parameters"))
-        .filter(
-            entry ->
-                entry.value() instanceof Mapping parameters && parameters.entry(KEY).isPresent())
+        .filter(entry ->
+            entry.value() instanceof Mapping parameters && parameters.entry(KEY).isPresent())
         .isPresent();
   }
 
@@ -119,11 +117,10 @@ public final class DefaultRegion {
       return new Mapping(
           given.place(),
           given.entries().stream()
-              .map(
-                  one ->
-                      guardTakesIt.getOrDefault(one.name(), false)
-                          ? new Entry(one.key(), with(one.value(), region))
-                          : one)
+              .map(one ->
+                  guardTakesIt.getOrDefault(one.name(), false)
+                      ? new Entry(one.key(), with(one.value(), region))
+                      : one)
               .toList());
     }
     return use;

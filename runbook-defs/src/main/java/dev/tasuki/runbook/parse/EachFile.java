@@ -19,12 +19,11 @@ public final class EachFile {
     AtomicInteger next = new AtomicInteger();
     IntStream.range(0, Math.min(files.size(), Runtime.getRuntime().availableProcessors()))
         .parallel()
-        .forEach(
-            _ -> {
-              for (int i = next.getAndIncrement(); i < files.size(); i = next.getAndIncrement()) {
-                results.set(i, work.apply(files.get(i)));
-              }
-            });
+        .forEach(_ -> {
+          for (int i = next.getAndIncrement(); i < files.size(); i = next.getAndIncrement()) {
+            results.set(i, work.apply(files.get(i)));
+          }
+        });
     return IntStream.range(0, files.size()).mapToObj(results::get).toList();
   }
 }

@@ -110,17 +110,16 @@ final class LimitReferences {
   private String code(Scalar scalar, String code, int offset) {
     return REFERENCE
         .matcher(code)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    found.group(1) == null
-                        ? found.group()
-                        : limits
-                            .apply(
-                                found.group(1),
-                                scalar.placeOf(offset + found.start(), found.group().length()))
-                            .map(Limit::literal)
-                            .orElse(UNKNOWN)));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                found.group(1) == null
+                    ? found.group()
+                    : limits
+                        .apply(
+                            found.group(1),
+                            scalar.placeOf(offset + found.start(), found.group().length()))
+                        .map(Limit::literal)
+                        .orElse(UNKNOWN)));
   }
 
   /** A limit that stands alone in its braces becomes plain text, which titles can show. */

@@ -65,11 +65,8 @@ public final class Limits {
     written.putIfAbsent(id, entries);
     for (Written one : entries) {
       one.declared()
-          .ifPresent(
-              limit ->
-                  declared
-                      .computeIfAbsent(id, _ -> new TreeMap<>())
-                      .putIfAbsent(one.name(), limit));
+          .ifPresent(limit ->
+              declared.computeIfAbsent(id, _ -> new TreeMap<>()).putIfAbsent(one.name(), limit));
     }
   }
 
@@ -94,13 +91,12 @@ public final class Limits {
     String file = one.from().map(Scalar::text).orElse(id);
     return one.declared()
         .or(() -> one.from().map(_ -> declared.getOrDefault(file, Map.of()).get(one.name())))
-        .map(
-            limit ->
-                new Limit(
-                    file,
-                    limit,
-                    set.getOrDefault(one.name(), limit.defaultValue().orElseThrow()),
-                    descriptions.getOrDefault(file + "." + TEXT_KEY + one.name(), Map.of())));
+        .map(limit ->
+            new Limit(
+                file,
+                limit,
+                set.getOrDefault(one.name(), limit.defaultValue().orElseThrow()),
+                descriptions.getOrDefault(file + "." + TEXT_KEY + one.name(), Map.of())));
   }
 
   /** The file with values where it reads limits. */
@@ -155,16 +151,14 @@ public final class Limits {
 
   private LimitReferences references(
       String id, List<Written> entries, Set<String> read, Problems problems) {
-    return new LimitReferences(
-        (name, place) -> {
-          read.add(name);
-          Optional<Written> entry =
-              entries.stream().filter(one -> one.name().equals(name)).findFirst();
-          if (entry.isEmpty()) {
-            problems.add(unknown(id, name, place, entries.stream().map(Written::name).toList()));
-          }
-          return entry.flatMap(one -> limit(id, one));
-        });
+    return new LimitReferences((name, place) -> {
+      read.add(name);
+      Optional<Written> entry = entries.stream().filter(one -> one.name().equals(name)).findFirst();
+      if (entry.isEmpty()) {
+        problems.add(unknown(id, name, place, entries.stream().map(Written::name).toList()));
+      }
+      return entry.flatMap(one -> limit(id, one));
+    });
   }
 
   private Problem notDeclared(String name, Scalar from) {

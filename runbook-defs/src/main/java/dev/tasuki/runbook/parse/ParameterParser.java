@@ -34,14 +34,13 @@ public final class ParameterParser {
       Optional<Parameter> parameter =
           MappingReader.of(
                   entry.value(), Text.of("subject.parameter.named", entry.name()), file.problems)
-              .flatMap(
-                  reader ->
-                      parameter(
-                          entry.name(),
-                          formerly(reader, taken),
-                          reader,
-                          reader.find("default"),
-                          reader.list("choices")));
+              .flatMap(reader ->
+                  parameter(
+                      entry.name(),
+                      formerly(reader, taken),
+                      reader,
+                      reader.find("default"),
+                      reader.list("choices")));
       if (parameter.isPresent()) {
         file.sources.put(parameter.get(), entry.value());
         parameters.add(parameter.get());
@@ -170,18 +169,17 @@ public final class ParameterParser {
   private Optional<String> pattern(MappingReader reader) {
     return reader
         .scalar("pattern")
-        .flatMap(
-            scalar -> {
-              try {
-                return Optional.of(Pattern.compile(scalar.text()).pattern());
-              } catch (PatternSyntaxException e) {
-                file.problems.error(
-                    RunbookError.VALUE_OUT_OF_BOUNDS,
-                    scalar.place(),
-                    Text.of("parameter.invalid-pattern", scalar.text(), e.getDescription()));
-                return Optional.empty();
-              }
-            });
+        .flatMap(scalar -> {
+          try {
+            return Optional.of(Pattern.compile(scalar.text()).pattern());
+          } catch (PatternSyntaxException e) {
+            file.problems.error(
+                RunbookError.VALUE_OUT_OF_BOUNDS,
+                scalar.place(),
+                Text.of("parameter.invalid-pattern", scalar.text(), e.getDescription()));
+            return Optional.empty();
+          }
+        });
   }
 
   /**

@@ -47,10 +47,9 @@ final class RunbookParser {
 
   private ParsedRunbook runbook(Mapping root) {
     Optional<Scalar> id = top.requireScalar("runbook");
-    id.ifPresent(
-        scalar ->
-            NameRules.checkId(
-                scalar, Text.of("subject.id.of", Text.of("word.runbook")), file.problems));
+    id.ifPresent(scalar ->
+        NameRules.checkId(
+            scalar, Text.of("subject.id.of", Text.of("word.runbook")), file.problems));
     // These may be left out, but a blank one is a mistake.
     Stream.of("title", "category", "owner", "target").filter(top::isBlank).forEach(top::require);
     String name = id.map(Scalar::text).orElse("");

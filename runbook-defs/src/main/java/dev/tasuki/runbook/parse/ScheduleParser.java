@@ -43,11 +43,9 @@ final class ScheduleParser {
     missing(reader, "zone", Text.of("schedule.zone.hint"));
     cron.ifPresent(this::checkCron);
     zone.ifPresent(this::checkZone);
-    return cron.flatMap(
-        fields ->
-            zone.map(
-                place ->
-                    new Schedule(fields.text(), place.text(), jitter, overlap, catchUp, paused)));
+    return cron.flatMap(fields ->
+        zone.map(
+            place -> new Schedule(fields.text(), place.text(), jitter, overlap, catchUp, paused)));
   }
 
   private Optional<Duration> bounded(MappingReader reader, String key, Duration least) {

@@ -27,10 +27,8 @@ record Skeleton(YamlFile file, List<YamlNode> steps, List<Problem> problems) {
     MappingReader top =
         MappingReader.of(file.root().orElseThrow(), subject, problems).orElseThrow();
     top.requireScalar("skeleton")
-        .ifPresent(
-            id ->
-                NameRules.checkId(
-                    id, Text.of("subject.id.of", FileKind.SKELETON.text()), problems));
+        .ifPresent(id ->
+            NameRules.checkId(id, Text.of("subject.id.of", FileKind.SKELETON.text()), problems));
     if (taken) {
       problems.error(RunbookError.NAME_REPEATED, top.place(), Text.of("skeleton.repeated"));
     }
@@ -41,12 +39,11 @@ record Skeleton(YamlFile file, List<YamlNode> steps, List<Problem> problems) {
     for (Mapping step : steps.stream().flatMap(Skeleton::within).toList()) {
       step.entry(SLOT)
           .filter(_ -> id(step).isEmpty() || !Set.of("required", "optional").contains(slot(step)))
-          .ifPresent(
-              slot ->
-                  problems.error(
-                      RunbookError.VALUE_OUT_OF_BOUNDS,
-                      slot.key().place(),
-                      Text.of("skeleton.slot-invalid")));
+          .ifPresent(slot ->
+              problems.error(
+                  RunbookError.VALUE_OUT_OF_BOUNDS,
+                  slot.key().place(),
+                  Text.of("skeleton.slot-invalid")));
     }
     return new Skeleton(file, steps, problems.sorted());
   }

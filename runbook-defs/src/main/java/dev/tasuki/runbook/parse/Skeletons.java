@@ -85,12 +85,11 @@ public final class Skeletons {
     }
     Stream.of(PhaseName.values())
         .flatMap(phase -> root.entry(phase.word()).stream())
-        .forEach(
-            body ->
-                problems.error(
-                    RunbookError.KEY_MISPLACED,
-                    body.key().place(),
-                    Text.of("skeleton.own-body", body.name())));
+        .forEach(body ->
+            problems.error(
+                RunbookError.KEY_MISPLACED,
+                body.key().place(),
+                Text.of("skeleton.own-body", body.name())));
     List<Entry> entries = new ArrayList<>(root.entries());
     entries.removeIf(entry -> entry.name().equals(FILL));
     top.requireScalar(EXTENDS)
@@ -145,14 +144,12 @@ public final class Skeletons {
   }
 
   private void translate(YamlFile runbook, YamlFile inherited, FilledSkeleton filled) {
-    files.replaceAll(
-        file ->
-            file.is(FileKind.TEXTS)
-                    && file.translates().equals(runbook.defines())
-                    && file.head().equals(inherited.head())
-                ? file.with(
-                    filled.translated(
-                        file.mapping().orElseThrow(), inherited.mapping().orElseThrow()))
-                : file);
+    files.replaceAll(file ->
+        file.is(FileKind.TEXTS)
+                && file.translates().equals(runbook.defines())
+                && file.head().equals(inherited.head())
+            ? file.with(
+                filled.translated(file.mapping().orElseThrow(), inherited.mapping().orElseThrow()))
+            : file);
   }
 }

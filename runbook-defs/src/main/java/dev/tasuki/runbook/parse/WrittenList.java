@@ -41,12 +41,11 @@ public final class WrittenList {
       return "(" + template.single().get().text() + ")";
     }
     return template.parts().stream()
-        .map(
-            part ->
-                switch (part) {
-                  case TemplateText.Literal literal -> Json.write(literal.text());
-                  case TemplateText.Code code -> "string(" + code.text() + ")";
-                })
+        .map(part ->
+            switch (part) {
+              case TemplateText.Literal literal -> Json.write(literal.text());
+              case TemplateText.Code code -> "string(" + code.text() + ")";
+            })
         .collect(Collectors.joining(" + "));
   }
 }

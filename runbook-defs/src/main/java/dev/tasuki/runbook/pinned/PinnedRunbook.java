@@ -81,13 +81,12 @@ public record PinnedRunbook(
     return Stream.concat(Stream.of(definition), runbooks.values().stream())
         .flatMap(runbook -> Outline.of(runbook).placedSteps().stream())
         .map(PlacedStep::step)
-        .noneMatch(
-            step ->
-                step instanceof Step.Ask
-                    || step.gate().isPresent()
-                    || (step instanceof Step.Action call
-                        && (call.risk().isPresent()
-                            || facts(call.action(), call.with()).risk().changes())));
+        .noneMatch(step ->
+            step instanceof Step.Ask
+                || step.gate().isPresent()
+                || (step instanceof Step.Action call
+                    && (call.risk().isPresent()
+                        || facts(call.action(), call.with()).risk().changes())));
   }
 
   /** Its own settings, then those of its children. */

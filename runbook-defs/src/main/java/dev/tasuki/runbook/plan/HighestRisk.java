@@ -22,11 +22,10 @@ public final class HighestRisk {
 
   private static Stream<Risk> risks(PinnedRunbook runbook, RunbookDefinition definition) {
     return Outline.of(definition).placedSteps().stream()
-        .flatMap(
-            placed ->
-                placed.step() instanceof Step.Action action
-                    ? Stream.of(
-                        PlannedSteps.risk(action, runbook.facts(action.action(), action.with())))
-                    : Stream.empty());
+        .flatMap(placed ->
+            placed.step() instanceof Step.Action action
+                ? Stream.of(
+                    PlannedSteps.risk(action, runbook.facts(action.action(), action.with())))
+                : Stream.empty());
   }
 }

@@ -183,11 +183,8 @@ public final class KnownText implements ShownTemplates {
       return bindings(code, known)
           .map(all -> Expressions.text(new Template("${" + code + "}"), all))
           // An empty parameter would leave a hole in its sentence.
-          .map(
-              text ->
-                  text.isEmpty() && PARAMETER.matcher(code).matches()
-                      ? placeholders.of(code)
-                      : text)
+          .map(text ->
+              text.isEmpty() && PARAMETER.matcher(code).matches() ? placeholders.of(code) : text)
           .orElseGet(() -> unknown(code));
     } catch (RunbookException needsTheRun) {
       return unknown(code);
@@ -203,11 +200,10 @@ public final class KnownText implements ShownTemplates {
       return placeholders.of(code);
     }
     String name = parameter.group(1);
-    return call.flatMap(
-            one ->
-                one.block().with().get(name) instanceof String given
-                    ? Optional.of(one.caller().filled(given))
-                    : Optional.empty())
+    return call.flatMap(one ->
+            one.block().with().get(name) instanceof String given
+                ? Optional.of(one.caller().filled(given))
+                : Optional.empty())
         .filter(text -> text.chars().anyMatch(Character::isLetterOrDigit))
         .orElseGet(() -> placeholders.of(code));
   }

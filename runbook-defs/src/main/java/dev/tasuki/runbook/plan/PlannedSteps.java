@@ -179,15 +179,14 @@ public final class PlannedSteps {
     words.add(action.action());
     action
         .until()
-        .ifPresent(
-            until -> {
-              words.add(until.condition().text());
-              words.add(shown.of(until.within()));
-              String stable = shown.of(until.stable());
-              if (!stable.equals("0s")) {
-                words.add(stable);
-              }
-            });
+        .ifPresent(until -> {
+          words.add(until.condition().text());
+          words.add(shown.of(until.within()));
+          String stable = shown.of(until.stable());
+          if (!stable.equals("0s")) {
+            words.add(stable);
+          }
+        });
     Optional<String> undo = Optional.empty();
     Optional<Text> noUndo = Optional.empty();
     List<Step> own = List.of();

@@ -58,9 +58,8 @@ public record StepConditions(List<String> open, boolean ruledOut) {
    */
   public static String allOf(List<String> conditions, Locale language) {
     return conditions.stream()
-        .filter(
-            one ->
-                conditions.stream().noneMatch(other -> !other.equals(one) && other.startsWith(one)))
+        .filter(one ->
+            conditions.stream().noneMatch(other -> !other.equals(one) && other.startsWith(one)))
         .reduce((some, next) -> Text.of("planned.if.all", some, next).in(language))
         .orElse("");
   }

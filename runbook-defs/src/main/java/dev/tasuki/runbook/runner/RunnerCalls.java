@@ -81,10 +81,9 @@ public final class RunnerCalls {
   /** The declared runners that a runbook calls, and that list it. */
   public static List<Runner> runnersOf(PinnedRunbook runbook, Map<String, Runner> declared) {
     return of(runbook).stream()
-        .flatMap(
-            call ->
-                Stream.ofNullable(declared.get(call.runner()))
-                    .filter(runner -> runner.runbooks().containsAll(call.runbooks())))
+        .flatMap(call ->
+            Stream.ofNullable(declared.get(call.runner()))
+                .filter(runner -> runner.runbooks().containsAll(call.runbooks())))
         .distinct()
         .toList();
   }
@@ -135,16 +134,15 @@ public final class RunnerCalls {
               action.action(), action.with(), way.to(placed), way.runbooks(), targets, gated));
       action
           .probe()
-          .ifPresent(
-              probe ->
-                  add(
-                      new RunnerCall(
-                          probe.action(),
-                          probe.with(),
-                          way.to(placed),
-                          way.runbooks(),
-                          targets,
-                          false)));
+          .ifPresent(probe ->
+              add(
+                  new RunnerCall(
+                      probe.action(),
+                      probe.with(),
+                      way.to(placed),
+                      way.runbooks(),
+                      targets,
+                      false)));
     } else if (step instanceof Step.Run run) {
       child(run, placed, way, targets);
     }

@@ -30,12 +30,11 @@ public final class RunnerLines {
         byRunner.computeIfAbsent(call.runner(), _ -> new Entries(new TreeSet<>(), new TreeMap<>()));
     entries.runbooks().addAll(call.runbooks());
     call.ungatedDigest()
-        .ifPresent(
-            digest ->
-                entries
-                    .ungated()
-                    .computeIfAbsent(digest, _ -> new TreeSet<>())
-                    .add(call.runbooks().getLast() + "/" + call.step()));
+        .ifPresent(digest ->
+            entries
+                .ungated()
+                .computeIfAbsent(digest, _ -> new TreeSet<>())
+                .add(call.runbooks().getLast() + "/" + call.step()));
   }
 
   /** Adds what these runners list already, so that the lines can replace theirs. */
@@ -56,24 +55,22 @@ public final class RunnerLines {
   /** As YAML, with a comment beside each digest that names its steps. */
   public String yaml() {
     StringBuilder yaml = new StringBuilder(Runner.KEY + (byRunner.isEmpty() ? ": {}\n" : ":\n"));
-    byRunner.forEach(
-        (runner, entries) -> {
-          yaml.append(
-              "  " + runner + ":\n    runbooks: [" + String.join(", ", entries.runbooks()) + "]\n");
-          if (!entries.ungated().isEmpty()) {
-            yaml.append("    ungated:\n");
-          }
-          entries
-              .ungated()
-              .forEach(
-                  (digest, steps) ->
-                      yaml.append(
-                          "      - "
-                              + digest
-                              + (steps.isEmpty() ? "" : " # ")
-                              + String.join(", ", steps)
-                              + "\n"));
-        });
+    byRunner.forEach((runner, entries) -> {
+      yaml.append(
+          "  " + runner + ":\n    runbooks: [" + String.join(", ", entries.runbooks()) + "]\n");
+      if (!entries.ungated().isEmpty()) {
+        yaml.append("    ungated:\n");
+      }
+      entries
+          .ungated()
+          .forEach((digest, steps) ->
+              yaml.append(
+                  "      - "
+                      + digest
+                      + (steps.isEmpty() ? "" : " # ")
+                      + String.join(", ", steps)
+                      + "\n"));
+    });
     return yaml.toString();
   }
 }

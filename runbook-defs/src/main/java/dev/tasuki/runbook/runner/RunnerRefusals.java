@@ -56,11 +56,10 @@ public final class RunnerRefusals {
           () ->
               rules
                   .workload(call.literal("namespace"), call.literal("workload"))
-                  .ifPresent(
-                      workload ->
-                          check(
-                              "container",
-                              () -> rules.container(workload, call.literal("container")))));
+                  .ifPresent(workload ->
+                      check(
+                          "container",
+                          () -> rules.container(workload, call.literal("container")))));
     }
     // A listed digest is of no use to a script that has no identity.
     if (hasIdentity) {
@@ -79,14 +78,12 @@ public final class RunnerRefusals {
 
   private void checkSecrets(RunnerRules rules, RunnerIdentity identity) {
     if (call.with().get("secrets") instanceof Map<?, ?> secrets) {
-      secrets.forEach(
-          (variable, value) ->
-              RunnerCall.literalText(value)
-                  .ifPresent(
-                      reference ->
-                          check(
-                              "secrets",
-                              () -> rules.checkSecret(identity, variable.toString(), reference))));
+      secrets.forEach((variable, value) ->
+          RunnerCall.literalText(value)
+              .ifPresent(reference ->
+                  check(
+                      "secrets",
+                      () -> rules.checkSecret(identity, variable.toString(), reference))));
     }
   }
 

@@ -45,20 +45,17 @@ public record RunnerRoles(String namespace, ClusterRoles rules, List<String> sec
             secrets.stream().map(RunnerSecret.InKubernetes::namespace))
         .distinct()
         .sorted()
-        .map(
-            namespace ->
-                new RunnerRoles(
-                    namespace,
-                    ClusterRoles.split(
-                        here.stream()
-                            .flatMap(runner -> rights(runner, namespace).stream())
-                            .toList()),
-                    secrets.stream()
-                        .filter(secret -> secret.namespace().equals(namespace))
-                        .map(RunnerSecret.InKubernetes::name)
-                        .distinct()
-                        .sorted()
-                        .toList()))
+        .map(namespace ->
+            new RunnerRoles(
+                namespace,
+                ClusterRoles.split(
+                    here.stream().flatMap(runner -> rights(runner, namespace).stream()).toList()),
+                secrets.stream()
+                    .filter(secret -> secret.namespace().equals(namespace))
+                    .map(RunnerSecret.InKubernetes::name)
+                    .distinct()
+                    .sorted()
+                    .toList()))
         .toList();
   }
 

@@ -103,18 +103,17 @@ final class InputSchema {
             "additionalProperties", schema("type", List.of("string", "number", "boolean", "null")));
       }
       properties.put(input.name(), property);
-      LiteralInputs.FILE_KEYS.forEach(
-          (key, gives) -> {
-            if (gives.equals(input.name())) {
-              properties.put(
-                  key,
-                  schema(
-                      "description",
-                      "A file beside the runbook that holds the " + gives + ".",
-                      "type",
-                      "string"));
-            }
-          });
+      LiteralInputs.FILE_KEYS.forEach((key, gives) -> {
+        if (gives.equals(input.name())) {
+          properties.put(
+              key,
+              schema(
+                  "description",
+                  "A file beside the runbook that holds the " + gives + ".",
+                  "type",
+                  "string"));
+        }
+      });
     }
     Map<String, Object> fields = object("Inputs of " + action + ".", List.of(), properties);
     fields.put("not", required("script", "file"));

@@ -26,14 +26,13 @@ public final class WrittenScript {
       return Optional.empty();
     }
     return text(with, "script")
-        .map(
-            script ->
-                new ScriptCode(
-                    script,
-                    text(with, "interpreter"),
-                    text(with, "probe"),
-                    ScriptCode.variables(names(with, "env"), names(with, RunScript.FILES)),
-                    names(with, "secrets")));
+        .map(script ->
+            new ScriptCode(
+                script,
+                text(with, "interpreter"),
+                text(with, "probe"),
+                ScriptCode.variables(names(with, "env"), names(with, RunScript.FILES)),
+                names(with, "secrets")));
   }
 
   /**
@@ -44,20 +43,19 @@ public final class WrittenScript {
   public static SortedMap<String, Object> shown(
       Map<?, ?> with, Function<String, Optional<Object>> known) {
     SortedMap<String, Object> shown = new TreeMap<>();
-    with.forEach(
-        (name, written) ->
-            shown.put(
-                name.toString(),
-                switch (written) {
-                  case Map<?, ?> variables -> shown(variables, known);
-                  case String text ->
-                      TemplateText.parse(text)
-                          .literal()
-                          .map(Object.class::cast)
-                          .or(() -> known.apply(text))
-                          .orElseGet(() -> ShownScript.pending(text));
-                  default -> written;
-                }));
+    with.forEach((name, written) ->
+        shown.put(
+            name.toString(),
+            switch (written) {
+              case Map<?, ?> variables -> shown(variables, known);
+              case String text ->
+                  TemplateText.parse(text)
+                      .literal()
+                      .map(Object.class::cast)
+                      .or(() -> known.apply(text))
+                      .orElseGet(() -> ShownScript.pending(text));
+              default -> written;
+            }));
     return shown;
   }
 

@@ -107,10 +107,8 @@ public final class RunbookSearch {
     Map<String, Long> having = new HashMap<>();
     words
         .keySet()
-        .forEach(
-            stem ->
-                having.put(
-                    stem, all.stream().filter(one -> one.terms().containsKey(stem)).count()));
+        .forEach(stem ->
+            having.put(stem, all.stream().filter(one -> one.terms().containsKey(stem)).count()));
     Question asked =
         new Question(
             alerts,
@@ -122,11 +120,10 @@ public final class RunbookSearch {
             BareComplaint.place(text, all));
     List<Scored> left =
         all.stream()
-            .filter(
-                one ->
-                    category.isEmpty()
-                        || ShippedFiles.category(one.runbook().definition().category())
-                            .equals(ShippedFiles.category(category)))
+            .filter(one ->
+                category.isEmpty()
+                    || ShippedFiles.category(one.runbook().definition().category())
+                        .equals(ShippedFiles.category(category)))
             .map(one -> scored(one, asked))
             .filter(one -> !one.ranked().reasons().isEmpty())
             .collect(Collectors.toCollection(ArrayList::new));
@@ -186,11 +183,10 @@ public final class RunbookSearch {
                     .anyMatch(one -> one.alerts() > 0 || one.words() >= FEWEST_WORDS));
     return new Found(
         IntStream.range(0, ranked.size())
-            .filter(
-                place ->
-                    (understood && place < NEAREST)
-                        || ranked.get(place).complete()
-                        || ranked.get(place).alerts() == words.size())
+            .filter(place ->
+                (understood && place < NEAREST)
+                    || ranked.get(place).complete()
+                    || ranked.get(place).alerts() == words.size())
             .mapToObj(ranked::get)
             .toList(),
         nearest);

@@ -70,10 +70,8 @@ final class SearchText {
         .results()
         .map(MatchResult::group)
         .filter(word -> !COMMON.matcher(word).matches())
-        .forEach(
-            word ->
-                parts(word)
-                    .forEach(part -> words.putIfAbsent(stem(part), value.apply(word, part))));
+        .forEach(word ->
+            parts(word).forEach(part -> words.putIfAbsent(stem(part), value.apply(word, part))));
     return words;
   }
 

@@ -53,10 +53,9 @@ record CaseFiles(FilesBeside beside, Problems problems) {
     Optional<String> text = beside.read(path.text(), unread);
     unread
         .sorted()
-        .forEach(
-            problem ->
-                problems.error(
-                    problem.code(), path.place(), problem.text(), Text.of("attachment.test.hint")));
+        .forEach(problem ->
+            problems.error(
+                problem.code(), path.place(), problem.text(), Text.of("attachment.test.hint")));
     return text;
   }
 }

@@ -122,15 +122,14 @@ final class ReplyParser {
     context
         .runbook
         .guards()
-        .forEach(
-            (id, guard) -> {
-              for (PlacedStep placed : Outline.of(guard).placedSteps()) {
-                if (placed.step() instanceof Step.Action step) {
-                  found.addAll(
-                      RequestPaths.answered(key, id + "/" + pathInGuard(placed), step.action()));
-                }
-              }
-            });
+        .forEach((id, guard) -> {
+          for (PlacedStep placed : Outline.of(guard).placedSteps()) {
+            if (placed.step() instanceof Step.Action step) {
+              found.addAll(
+                  RequestPaths.answered(key, id + "/" + pathInGuard(placed), step.action()));
+            }
+          }
+        });
     return found;
   }
 
@@ -140,16 +139,14 @@ final class ReplyParser {
     return Optional.ofNullable(context.runbook.guards().get(key.substring(0, Math.max(0, slash))))
         .stream()
         .flatMap(guard -> Outline.of(guard).placedSteps().stream())
-        .filter(
-            placed ->
-                pathInGuard(placed).equals(key.substring(slash + 1))
-                    || placed.step().name().equals(key.substring(slash + 1)))
+        .filter(placed ->
+            pathInGuard(placed).equals(key.substring(slash + 1))
+                || placed.step().name().equals(key.substring(slash + 1)))
         .map(PlacedStep::step)
-        .flatMap(
-            step ->
-                step instanceof Step.Action action
-                    ? Stream.of(context.runbook.facts(action.action(), action.with()))
-                    : Stream.empty())
+        .flatMap(step ->
+            step instanceof Step.Action action
+                ? Stream.of(context.runbook.facts(action.action(), action.with()))
+                : Stream.empty())
         .findFirst();
   }
 
@@ -182,13 +179,12 @@ final class ReplyParser {
 
   private Optional<Reply> guard(YamlNode node) {
     return MappingReader.of(node, Text.of("subject.answer.guard"), context.problems)
-        .flatMap(
-            reader -> {
-              reader.require("holds");
-              Optional<Reply> holds = reader.bool("holds").map(Reply.Holds::new);
-              reader.done();
-              return holds;
-            });
+        .flatMap(reader -> {
+          reader.require("holds");
+          Optional<Reply> holds = reader.bool("holds").map(Reply.Holds::new);
+          reader.done();
+          return holds;
+        });
   }
 
   private Optional<Reply> reply(String key, YamlNode node, List<ActionFacts> types) {
@@ -229,10 +225,9 @@ final class ReplyParser {
 
   private static boolean isField(String name, List<ActionFacts> types) {
     return types.stream()
-        .anyMatch(
-            type ->
-                type.output() instanceof ValueType.Structure structure
-                    && structure.fields().stream().anyMatch(field -> field.name().equals(name)));
+        .anyMatch(type ->
+            type.output() instanceof ValueType.Structure structure
+                && structure.fields().stream().anyMatch(field -> field.name().equals(name)));
   }
 
   /** Only a workflow or a script can fail after it has started, and so count as a change. */
@@ -249,10 +244,9 @@ final class ReplyParser {
     Optional<Reply> error =
         reader
             .word("error", errors)
-            .map(
-                code ->
-                    new Reply.Fails(
-                        code, message.map(Text::literal).orElse(Text.of("test.default-reason"))));
+            .map(code ->
+                new Reply.Fails(
+                    code, message.map(Text::literal).orElse(Text.of("test.default-reason"))));
     reader.done();
     return error;
   }
@@ -274,20 +268,18 @@ final class ReplyParser {
     record Read(YamlNode written, Object answer, List<Flaw> flaws) {}
     Read best =
         types.stream()
-            .map(
-                type -> {
-                  YamlNode written = AwsSpelling.inAnswer(node, type.output(), context.problems);
-                  Object given = TypedJson.of(written, type.output());
-                  if (type.name().equals(HealthAnswers.ACTION) && given instanceof Map<?, ?> all) {
-                    given = HealthAnswers.narrowed(all);
-                  }
-                  return new Read(
-                      written,
-                      given,
-                      AnswerCompletion.complete(
-                              type.output(), new TreeMap<>(), given, Instant.EPOCH)
-                          .flaws());
-                })
+            .map(type -> {
+              YamlNode written = AwsSpelling.inAnswer(node, type.output(), context.problems);
+              Object given = TypedJson.of(written, type.output());
+              if (type.name().equals(HealthAnswers.ACTION) && given instanceof Map<?, ?> all) {
+                given = HealthAnswers.narrowed(all);
+              }
+              return new Read(
+                  written,
+                  given,
+                  AnswerCompletion.complete(type.output(), new TreeMap<>(), given, Instant.EPOCH)
+                      .flaws());
+            })
             .min(Comparator.comparingInt(read -> read.flaws().size()))
             .orElseGet(() -> new Read(node, YamlNode.toJson(node), List.of()));
     for (Flaw flaw : best.flaws()) {

@@ -21,11 +21,9 @@ public final class RequestPaths {
   static List<ComposedRequest> answered(String key, String step, String action) {
     return ComposedRead.of(action).stream()
         .flatMap(read -> read.requests().stream())
-        .filter(
-            request ->
-                request.action().equals(key)
-                    || of(step, request).stream()
-                        .anyMatch(path -> ("/" + path).endsWith("/" + key)))
+        .filter(request ->
+            request.action().equals(key)
+                || of(step, request).stream().anyMatch(path -> ("/" + path).endsWith("/" + key)))
         .toList();
   }
 }

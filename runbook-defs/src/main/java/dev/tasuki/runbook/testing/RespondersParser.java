@@ -102,11 +102,10 @@ final class RespondersParser {
         .ifPresent(found -> misplaced(reader, "approve", found, Text.of("test.cannot.gate")));
     return reader
         .bool("approve")
-        .map(
-            yes ->
-                yes
-                    ? new Deed.Approve()
-                    : new Deed.Deny(reader.text("reason").orElse("the test says so")));
+        .map(yes ->
+            yes
+                ? new Deed.Approve()
+                : new Deed.Deny(reader.text("reason").orElse("the test says so")));
   }
 
   private Optional<Deed> form(MappingReader reader, Optional<StepPath> step) {
@@ -163,20 +162,18 @@ final class RespondersParser {
     SortedMap<String, Object> inputs = values(reader.entries("input"));
     Optional<String> proof = reader.text("proof");
     Optional<String> way = reader.word("choose", ways);
-    way.ifPresent(
-        chosen -> {
-          only(reader, chosen, "fields", "done");
-          only(reader, chosen, "proof", "done");
-          only(reader, chosen, "input", "retry");
-        });
-    return way.map(
-        chosen ->
-            new Deed.Choose(
-                chosen,
-                reason,
-                leave,
-                chosen.equals("retry") ? inputs : fields,
-                chosen.equals("done") ? proof.orElse("the test says so") : ""));
+    way.ifPresent(chosen -> {
+      only(reader, chosen, "fields", "done");
+      only(reader, chosen, "proof", "done");
+      only(reader, chosen, "input", "retry");
+    });
+    return way.map(chosen ->
+        new Deed.Choose(
+            chosen,
+            reason,
+            leave,
+            chosen.equals("retry") ? inputs : fields,
+            chosen.equals("done") ? proof.orElse("the test says so") : ""));
   }
 
   private void only(MappingReader reader, String way, String key, String fits) {

@@ -50,13 +50,11 @@ final class RunbookTestContext {
   boolean asks(StepPath path) {
     return path.step()
         .map(step -> hasGate(step) || !AskedApprovers.by(step).isEmpty())
-        .orElseGet(
-            () ->
-                path.role() == StepPath.Role.UNDO
-                    && paths.all().stream()
-                        .filter(other -> other.pattern().equals(path.origin()))
-                        .anyMatch(
-                            other -> other.step().filter(AskedApprovers::isTask).isPresent()));
+        .orElseGet(() ->
+            path.role() == StepPath.Role.UNDO
+                && paths.all().stream()
+                    .filter(other -> other.pattern().equals(path.origin()))
+                    .anyMatch(other -> other.step().filter(AskedApprovers::isTask).isPresent()));
   }
 
   boolean undone(StepPath path) {

@@ -75,9 +75,8 @@ public final class RunbookTestParser {
       problems.add(
           runbooks
               .whyLeftOut(id.get().text())
-              .or(
-                  () ->
-                      NearestName.hint(id.get().text(), runbooks.ids(), Text.of("known.runbooks")))
+              .or(() ->
+                  NearestName.hint(id.get().text(), runbooks.ids(), Text.of("known.runbooks")))
               .map(problem::withHint)
               .orElse(problem));
       return Optional.empty();
@@ -90,12 +89,11 @@ public final class RunbookTestParser {
   private RunbookTest test(Scalar id, MappingReader top) {
     Setting given =
         top.mapping("given")
-            .map(
-                reader -> {
-                  Setting setting = settings.read(reader);
-                  reader.done();
-                  return setting;
-                })
+            .map(reader -> {
+              Setting setting = settings.read(reader);
+              reader.done();
+              return setting;
+            })
             .orElse(Setting.NONE);
     top.require("cases");
     List<RunbookTestCase> cases = new ArrayList<>();

@@ -58,17 +58,13 @@ final class SettingParser {
     TargetKind expected = context.runbook.definition().target();
     Optional<Scalar> kind = reader.scalar("kind");
     kind.filter(scalar -> !scalar.text().equals(expected.word()))
-        .ifPresent(
-            scalar ->
-                context.problems.add(
-                    Problem.error(
-                        RunbookError.VALUE_OUT_OF_BOUNDS,
-                        scalar.place(),
-                        Text.of(
-                            "test.wrong-target-kind",
-                            context.id(),
-                            expected.word(),
-                            scalar.text()))));
+        .ifPresent(scalar ->
+            context.problems.add(
+                Problem.error(
+                    RunbookError.VALUE_OUT_OF_BOUNDS,
+                    scalar.place(),
+                    Text.of(
+                        "test.wrong-target-kind", context.id(), expected.word(), scalar.text()))));
     Target preset = defaultTarget();
     Target target =
         new Target(

@@ -75,11 +75,8 @@ public record AlertFailure(
     return ALL.stream()
         .filter(one -> one.metric.matcher(metric).find())
         .findFirst()
-        .or(
-            () ->
-                ALL.stream()
-                    .filter(one -> named && one.name.matcher(name).lookingAt())
-                    .findFirst());
+        .or(() ->
+            ALL.stream().filter(one -> named && one.name.matcher(name).lookingAt()).findFirst());
   }
 
   /** The examples of the failures that a trigger names. */

@@ -60,12 +60,11 @@ public final class AlertObject {
             ? ""
             : new AlertedKubernetesObject(source, labels, failure, field).read();
     Optional<AwsObject> resource = AwsObject.of(source, labels, place);
-    resource.ifPresent(
-        one -> {
-          field.accept("resource", one.id());
-          field.accept("resourceType", one.type());
-          field.accept("node", one.type().equals("instance") ? one.id() : "");
-        });
+    resource.ifPresent(one -> {
+      field.accept("resource", one.id());
+      field.accept("resourceType", one.type());
+      field.accept("node", one.type().equals("instance") ? one.id() : "");
+    });
     if (ofCloudWatch && !labels.containsKey(ALARM_ACCOUNT)) {
       field.accept("alarm", labels.getOrDefault("alertname", ""));
     }

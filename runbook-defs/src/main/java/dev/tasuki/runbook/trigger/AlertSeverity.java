@@ -46,14 +46,12 @@ public enum AlertSeverity {
   /** By the label {@code severity}, else {@code priority}; their names may be in any case. */
   public static AlertSeverity ofLabels(Map<String, String> labels) {
     return LABELS.stream()
-        .flatMap(
-            name ->
-                labels.entrySet().stream()
-                    .filter(
-                        label ->
-                            label.getKey().equalsIgnoreCase(name) && !label.getValue().isEmpty())
-                    .map(label -> of(label.getValue()))
-                    .sorted())
+        .flatMap(name ->
+            labels.entrySet().stream()
+                .filter(
+                    label -> label.getKey().equalsIgnoreCase(name) && !label.getValue().isEmpty())
+                .map(label -> of(label.getValue()))
+                .sorted())
         .findFirst()
         .orElse(MEDIUM);
   }

@@ -56,13 +56,11 @@ public final class MissingFields {
             .filter(Parameter::required)
             .map(parameter -> String.valueOf(trigger.with().get(parameter.name())));
     return Stream.concat(trigger.target().map(Template::text).stream(), required)
-        .flatMap(
-            template ->
-                FIELD.matcher(template.replace("alert.clusters", "alert.object.cluster")).results())
+        .flatMap(template ->
+            FIELD.matcher(template.replace("alert.clusters", "alert.object.cluster")).results())
         .filter(field -> !has(alert, field) && !field.group(1).equals("annotations"))
-        .map(
-            field ->
-                field.group(1).equals("object") ? AlertObject.labelOf(name(field)) : name(field))
+        .map(field ->
+            field.group(1).equals("object") ? AlertObject.labelOf(name(field)) : name(field))
         .distinct()
         .toList();
   }

@@ -34,13 +34,12 @@ final class ObjectLabels {
   ObjectLabels(String source, Map<String, String> labels) {
     new TreeMap<>(labels)
         .descendingMap()
-        .forEach(
-            (name, value) -> {
-              if (!value.isEmpty()
-                  && !(source.equals("cloudwatch") && NOT_OF_KUBERNETES.contains(name))) {
-                values.putIfAbsent(AlertFailure.plain(name), value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!value.isEmpty()
+              && !(source.equals("cloudwatch") && NOT_OF_KUBERNETES.contains(name))) {
+            values.putIfAbsent(AlertFailure.plain(name), value);
+          }
+        });
   }
 
   /** The first of these that it has; else empty. */

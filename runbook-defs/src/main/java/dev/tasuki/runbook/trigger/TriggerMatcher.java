@@ -181,21 +181,20 @@ public final class TriggerMatcher {
     SortedMap<String, Object> rendered = new TreeMap<>();
     trigger
         .with()
-        .forEach(
-            (name, value) -> {
-              try {
-                if (Expressions.renderTree(new TreeMap<>(Map.of(name, value)), bindings)
-                    instanceof Map<?, ?> map) {
-                  map.forEach((key, given) -> rendered.put(key.toString(), given));
-                }
-              } catch (RunbookException e) {
-                // Without it an optional parameter has its default.
-                if (required(runbook, name)) {
-                  throw MissingFields.explain(
-                      Text.of("subject.parameter.quoted", name), value.toString(), alert, e);
-                }
-              }
-            });
+        .forEach((name, value) -> {
+          try {
+            if (Expressions.renderTree(new TreeMap<>(Map.of(name, value)), bindings)
+                instanceof Map<?, ?> map) {
+              map.forEach((key, given) -> rendered.put(key.toString(), given));
+            }
+          } catch (RunbookException e) {
+            // Without it an optional parameter has its default.
+            if (required(runbook, name)) {
+              throw MissingFields.explain(
+                  Text.of("subject.parameter.quoted", name), value.toString(), alert, e);
+            }
+          }
+        });
     return rendered;
   }
 

@@ -39,22 +39,19 @@ class ContractsTest {
   /** What each contract says, variant by variant. */
   static Stream<ContractFacts> facts() {
     return StandardCatalogue.get().all().stream()
-        .flatMap(
-            contract ->
-                contract.variants().isEmpty()
-                    ? Stream.of(contract.facts(new TreeMap<>()))
-                    : contract.variants().all().stream().map(contract::facts));
+        .flatMap(contract ->
+            contract.variants().isEmpty()
+                ? Stream.of(contract.facts(new TreeMap<>()))
+                : contract.variants().all().stream().map(contract::facts));
   }
 
   private static void every(Consumer<ContractFacts> check) {
-    SoftAssertions.assertSoftly(
-        all ->
-            facts()
-                .forEach(
-                    facts ->
-                        all.assertThatCode(() -> check.accept(facts))
-                            .as(facts.key())
-                            .doesNotThrowAnyException()));
+    SoftAssertions.assertSoftly(all ->
+        facts()
+            .forEach(facts ->
+                all.assertThatCode(() -> check.accept(facts))
+                    .as(facts.key())
+                    .doesNotThrowAnyException()));
   }
 
   private static ActionContract<?, ?> contract(ContractFacts facts) {
@@ -82,141 +79,129 @@ class ContractsTest {
 
   @Test
   void itSaysInOneSentenceWhatItDoes() {
-    every(
-        facts -> {
-          assertThat(facts.action()).matches("[a-z0-9]+(\\.[a-z0-9]+(-[a-z0-9]+)*){1,2}");
-          assertThat(facts.summary()).matches("[A-Z].*\\.").doesNotContain("\n");
-        });
+    every(facts -> {
+      assertThat(facts.action()).matches("[a-z0-9]+(\\.[a-z0-9]+(-[a-z0-9]+)*){1,2}");
+      assertThat(facts.summary()).matches("[A-Z].*\\.").doesNotContain("\n");
+    });
   }
 
   @Test
   void everyInputIsNamedDescribedExampledAndBounded() {
-    every(
-        facts -> {
-          assertThat(inputs(facts.schema().inputs()))
-              .allSatisfy(
-                  input -> {
-                    assertThat(input.name()).matches(CAMEL_CASE);
-                    assertThat(input.description()).as(input.name()).endsWith(".");
-                    assertThat(input.example()).as(input.name()).isNotEmpty();
-                    if (grows(input.type()) && !isBoundedByAws(facts, input)) {
-                      assertThat(
-                              input.max().isPresent()
-                                  || input.pattern().isPresent()
-                                  || !input.words().isEmpty())
-                          .as(input.name() + " is bounded")
-                          .isTrue();
-                    }
-                  });
-        });
+    every(facts -> {
+      assertThat(inputs(facts.schema().inputs()))
+          .allSatisfy(input -> {
+            assertThat(input.name()).matches(CAMEL_CASE);
+            assertThat(input.description()).as(input.name()).endsWith(".");
+            assertThat(input.example()).as(input.name()).isNotEmpty();
+            if (grows(input.type()) && !isBoundedByAws(facts, input)) {
+              assertThat(
+                      input.max().isPresent()
+                          || input.pattern().isPresent()
+                          || !input.words().isEmpty())
+                  .as(input.name() + " is bounded")
+                  .isTrue();
+            }
+          });
+    });
   }
 
   @Test
   void everyOutputIsNamedDescribedExampledAndBounded() {
-    every(
-        facts -> {
-          assertThat(outputs(facts.schema().outputs()))
-              .allSatisfy(
-                  output -> {
-                    assertThat(output.name()).matches(CAMEL_CASE);
-                    assertThat(output.description()).as(output.name()).endsWith(".");
-                    assertThat(output.example()).as(output.name()).isNotEmpty();
-                    if (grows(output.type()) && !facts.action().equals("aws.call")) {
-                      assertThat(output.max()).as(output.name() + " is bounded").isPresent();
-                    }
-                  });
-        });
+    every(facts -> {
+      assertThat(outputs(facts.schema().outputs()))
+          .allSatisfy(output -> {
+            assertThat(output.name()).matches(CAMEL_CASE);
+            assertThat(output.description()).as(output.name()).endsWith(".");
+            assertThat(output.example()).as(output.name()).isNotEmpty();
+            if (grows(output.type()) && !facts.action().equals("aws.call")) {
+              assertThat(output.max()).as(output.name() + " is bounded").isPresent();
+            }
+          });
+    });
   }
 
   @Test
   void whatChangesIsWatchedCloselyAndNamesItsTarget() {
-    every(
-        facts -> {
-          Timing timing = facts.timing();
-          assertThat(timing.attempt()).isGreaterThan(timing.request());
-          assertThat(timing.settle()).isGreaterThan(timing.request());
-          boolean sendsNothing =
-              ComposedRead.of(facts.action()).filter(read -> read.requests().isEmpty()).isPresent();
-          assertThat(facts.permissions().isEmpty()).isEqualTo(sendsNothing);
-          assertThat(facts.manual()).isNotEmpty();
-          if (facts.risk().changes()) {
-            assertThat(timing.heartbeat()).isLessThanOrEqualTo(Duration.ofSeconds(10));
-            // A server may break a merge off half way when its client hangs up.
-            assertThat(timing.request())
-                .isLessThanOrEqualTo(
-                    Duration.ofSeconds(facts.action().matches("git(ops)?\\.merge") ? 30 : 10));
-            if (contract(facts).place() != TargetKind.NONE) {
-              assertThat(facts.schema().targetFields()).isNotEmpty();
-              assertThat(facts.approvalFacts()).isNotEmpty();
-            }
-          } else {
+    every(facts -> {
+      Timing timing = facts.timing();
+      assertThat(timing.attempt()).isGreaterThan(timing.request());
+      assertThat(timing.settle()).isGreaterThan(timing.request());
+      boolean sendsNothing =
+          ComposedRead.of(facts.action()).filter(read -> read.requests().isEmpty()).isPresent();
+      assertThat(facts.permissions().isEmpty()).isEqualTo(sendsNothing);
+      assertThat(facts.manual()).isNotEmpty();
+      if (facts.risk().changes()) {
+        assertThat(timing.heartbeat()).isLessThanOrEqualTo(Duration.ofSeconds(10));
+        // A server may break a merge off half way when its client hangs up.
+        assertThat(timing.request())
+            .isLessThanOrEqualTo(
+                Duration.ofSeconds(facts.action().matches("git(ops)?\\.merge") ? 30 : 10));
+        if (contract(facts).place() != TargetKind.NONE) {
+          assertThat(facts.schema().targetFields()).isNotEmpty();
+          assertThat(facts.approvalFacts()).isNotEmpty();
+        }
+      } else {
 
-            assertThat(facts.inverse()).isInstanceOf(Inverse.NotNeeded.class);
-            boolean isScript = facts.action().equals(ReadScript.NAME);
-            assertThat(facts.repeat())
-                .isEqualTo(isScript ? RunScript.CONTRACT.repeat() : Repeat.SAFE);
-            assertThat(facts.boundByApproval()).isEqualTo(isScript);
-            assertThat(facts.schema().targetFields().isEmpty()).isEqualTo(!isScript);
-          }
-        });
+        assertThat(facts.inverse()).isInstanceOf(Inverse.NotNeeded.class);
+        boolean isScript = facts.action().equals(ReadScript.NAME);
+        assertThat(facts.repeat()).isEqualTo(isScript ? RunScript.CONTRACT.repeat() : Repeat.SAFE);
+        assertThat(facts.boundByApproval()).isEqualTo(isScript);
+        assertThat(facts.schema().targetFields().isEmpty()).isEqualTo(!isScript);
+      }
+    });
   }
 
   @Test
   void theContractItselfPromisesNoLessThanAnyVariant() {
-    every(
-        facts -> {
-          assertThat(contract(facts).risk().atLeast(facts.risk())).isTrue();
-        });
+    every(facts -> {
+      assertThat(contract(facts).risk().atLeast(facts.risk())).isTrue();
+    });
   }
 
   @Test
   void anInverseExistsAndGetsAllThatItNeeds() {
-    every(
-        facts -> {
-          if (facts.inverse() instanceof Inverse.ByAction inverse) {
-            SortedMap<String, Object> given = inverse.inputs(sample(facts));
-            ContractFacts other =
-                StandardCatalogue.get().find(inverse.action()).orElseThrow().facts(given);
-            assertThat(other.risk().changes()).isTrue();
-            assertThat(other.schema().inputs()).extracting(Input::name).containsAll(given.keySet());
-            for (Input input : other.schema().inputs()) {
-              if (input.required()) {
-                assertThat(given).containsKey(input.name());
-              }
-              if (given.get(input.name()) instanceof Map<?, ?> fields) {
-                assertThat(
-                        input.fields().stream().filter(Input::required).map(Input::name).toList())
-                    .allSatisfy(field -> assertThat(fields.containsKey(field)).as(field).isTrue());
-                assertThat(input.fields().stream().map(Input::name).toList())
-                    .containsAll(fields.keySet().stream().map(String::valueOf).toList());
-              }
-            }
+    every(facts -> {
+      if (facts.inverse() instanceof Inverse.ByAction inverse) {
+        SortedMap<String, Object> given = inverse.inputs(sample(facts));
+        ContractFacts other =
+            StandardCatalogue.get().find(inverse.action()).orElseThrow().facts(given);
+        assertThat(other.risk().changes()).isTrue();
+        assertThat(other.schema().inputs()).extracting(Input::name).containsAll(given.keySet());
+        for (Input input : other.schema().inputs()) {
+          if (input.required()) {
+            assertThat(given).containsKey(input.name());
           }
-        });
+          if (given.get(input.name()) instanceof Map<?, ?> fields) {
+            assertThat(input.fields().stream().filter(Input::required).map(Input::name).toList())
+                .allSatisfy(field -> assertThat(fields.containsKey(field)).as(field).isTrue());
+            assertThat(input.fields().stream().map(Input::name).toList())
+                .containsAll(fields.keySet().stream().map(String::valueOf).toList());
+          }
+        }
+      }
+    });
   }
 
   @Test
   void itsManualLinesRender() {
-    every(
-        facts -> {
-          Bindings bindings = Bindings.of(Map.of("input", sample(facts)));
-          for (String line : facts.manual()) {
-            assertThat(Expressions.text(new Template(line), bindings))
-                .isNotBlank()
-                .doesNotContain("${");
-          }
-        });
+    every(facts -> {
+      Bindings bindings = Bindings.of(Map.of("input", sample(facts)));
+      for (String line : facts.manual()) {
+        assertThat(Expressions.text(new Template(line), bindings))
+            .isNotBlank()
+            .doesNotContain("${");
+      }
+    });
   }
 
   @Test
   void itsAnswerIsAValueOfItsType() {
-    every(
-        facts -> {
-          AnswerCompletion.Completed completed = AnswerCompletion.complete(facts, null);
+    every(facts -> {
+      AnswerCompletion.Completed completed = AnswerCompletion.complete(facts, null);
 
-          assertThat(completed.flaws()).isEmpty();
-          assertThat(Values.fromJson(completed.answer(), facts.schema().output())).isNotNull();
-        });
+      assertThat(completed.flaws()).isEmpty();
+      assertThat(Values.fromJson(completed.answer(), facts.schema().output())).isNotNull();
+    });
   }
 
   @Test

@@ -54,31 +54,27 @@ class ReviewedPreviewsTest {
   static Stream<Arguments> facts() {
     return AwsServices.names().stream()
         .map(AwsServices::of)
-        .flatMap(
-            service ->
-                service.reviewedNames().stream()
-                    .flatMap(
-                        name ->
-                            service
-                                .row(name)
-                                .facts()
-                                .map(one -> Arguments.of(service.name(), name, one))
-                                .stream()));
+        .flatMap(service ->
+            service.reviewedNames().stream()
+                .flatMap(name ->
+                    service
+                        .row(name)
+                        .facts()
+                        .map(one -> Arguments.of(service.name(), name, one))
+                        .stream()));
   }
 
   static Stream<Arguments> probes() {
     return AwsServices.names().stream()
         .map(AwsServices::of)
-        .flatMap(
-            service ->
-                service.reviewedNames().stream()
-                    .flatMap(
-                        name ->
-                            service
-                                .row(name)
-                                .probe()
-                                .map(one -> Arguments.of(service.name(), name, one))
-                                .stream()));
+        .flatMap(service ->
+            service.reviewedNames().stream()
+                .flatMap(name ->
+                    service
+                        .row(name)
+                        .probe()
+                        .map(one -> Arguments.of(service.name(), name, one))
+                        .stream()));
   }
 
   @ParameterizedTest(name = "{0} {1}")
@@ -113,17 +109,16 @@ class ReviewedPreviewsTest {
         new TreeMap<>(CASES.get(operation) instanceof Map<?, ?> own ? own : Map.of());
     Map<?, ?> params = cases.remove("params") instanceof Map<?, ?> given ? given : Map.of();
     assertThat(cases).as("cases of " + operation).containsKeys("happened", "cannot-tell");
-    cases.forEach(
-        (verdict, answer) -> {
-          Bindings bindings = bindings(change, params, read, answer);
-          assertThat(Stream.of(probe.happened(), probe.notHappened()))
-              .map(condition -> Expressions.test(new Expression(condition), bindings))
-              .as("%s: %s", operation, verdict)
-              .containsExactly(verdict.equals("happened"), verdict.equals("not-happened"));
-          if (verdict.equals("happened")) {
-            completed(change.output(), Expressions.renderTree(probe.answer(), bindings));
-          }
-        });
+    cases.forEach((verdict, answer) -> {
+      Bindings bindings = bindings(change, params, read, answer);
+      assertThat(Stream.of(probe.happened(), probe.notHappened()))
+          .map(condition -> Expressions.test(new Expression(condition), bindings))
+          .as("%s: %s", operation, verdict)
+          .containsExactly(verdict.equals("happened"), verdict.equals("not-happened"));
+      if (verdict.equals("happened")) {
+        completed(change.output(), Expressions.renderTree(probe.answer(), bindings));
+      }
+    });
   }
 
   private static ContractSchema schema(String service, String operation) {
@@ -177,10 +172,9 @@ class ReviewedPreviewsTest {
     SortedMap<Object, Object> params = new TreeMap<>(given);
     fields(change)
         .filter(ContractSchema.Input::required)
-        .forEach(
-            one ->
-                params.putIfAbsent(
-                    one.name(), one.words().isEmpty() ? sample(one.type()) : one.example()));
+        .forEach(one ->
+            params.putIfAbsent(
+                one.name(), one.words().isEmpty() ? sample(one.type()) : one.example()));
     return Bindings.of(
         Map.of(
             "params",

@@ -70,14 +70,13 @@ final class FormsAnswerableTest {
       throws IOException {
     assertThat(problems(who))
         .singleElement()
-        .satisfies(
-            problem -> {
-              assertThat(problem.code().id()).isEqualTo("TSK219");
-              assertThat(problem.message())
-                  .isEqualTo("nobody can answer this form: nobody is in the group " + named);
-              assertThat(problem.hint().orElseThrow()).startsWith(hint);
-              assertThat(problem.place().line()).isEqualTo(9);
-            });
+        .satisfies(problem -> {
+          assertThat(problem.code().id()).isEqualTo("TSK219");
+          assertThat(problem.message())
+              .isEqualTo("nobody can answer this form: nobody is in the group " + named);
+          assertThat(problem.hint().orElseThrow()).startsWith(hint);
+          assertThat(problem.place().line()).isEqualTo(9);
+        });
   }
 
   @ParameterizedTest

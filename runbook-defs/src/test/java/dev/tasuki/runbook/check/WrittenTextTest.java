@@ -33,14 +33,13 @@ final class WrittenTextTest {
   private static String inputs(PinnedRunbook runbook, String step) {
     return runbook.definition().body().getFirst().steps().stream()
         .filter(one -> one.name().equals(step))
-        .map(
-            one ->
-                switch (one) {
-                  case Step.Action action -> action.with();
-                  case Step.Run run -> run.with();
-                  case Step.Block block -> block.with();
-                  default -> throw new AssertionError(one);
-                })
+        .map(one ->
+            switch (one) {
+              case Step.Action action -> action.with();
+              case Step.Run run -> run.with();
+              case Step.Block block -> block.with();
+              default -> throw new AssertionError(one);
+            })
         .map(Json::write)
         .findFirst()
         .orElseThrow();

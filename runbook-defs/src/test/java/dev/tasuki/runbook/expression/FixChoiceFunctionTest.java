@@ -27,24 +27,24 @@ final class FixChoiceFunctionTest {
       delimiter = '|',
       textBlock =
           """
-      crash     | roll-back    | shop        | Deployment/api  | ''         | own
-      crash     | roll-back    | shop        | Deployment/api  | helm       | own
-      crash     | roll-back    | shop        | Deployment/api  | argocd     | reverted
-      oom       | raise-memory | shop        | DaemonSet/api   | flux       | reverted
-      oom       | raise-memory | shop        | CronJob/report  | ''         | other
-      crash     | restart      | shop        | StatefulSet/db  | controller | own
-      crash     | restart      | kube-system | Deployment/dns  | ''         | protected
-      denied    | set-field    | shop        | Role/reader     | ''         | protected
-      denied    | set-field    | shop        | Role/reader     | flux       | reverted
-      denied    | set-field    | shop        | RoleBinding/api | ''         | other
-      security  | set-field    | ''          | Namespace/shop  | ''         | protected
-      selector  | set-field    | shop        | Service/api     | ''         | own
-      finalizer | set-field    | shop        | Service/api     | ''         | other
-      cordoned  | uncordon     | ''          | Node/n1         | ''         | own
-      quota     | raise-quota  | shop        | ResourceQuota/q | controller | reverted
-      policy    | delete       | shop        | NetworkPolicy/p | ''         | other
-      later     | new-action   | shop        | Deployment/api  | ''         | other
-      """)
+          crash     | roll-back    | shop        | Deployment/api  | ''         | own
+          crash     | roll-back    | shop        | Deployment/api  | helm       | own
+          crash     | roll-back    | shop        | Deployment/api  | argocd     | reverted
+          oom       | raise-memory | shop        | DaemonSet/api   | flux       | reverted
+          oom       | raise-memory | shop        | CronJob/report  | ''         | other
+          crash     | restart      | shop        | StatefulSet/db  | controller | own
+          crash     | restart      | kube-system | Deployment/dns  | ''         | protected
+          denied    | set-field    | shop        | Role/reader     | ''         | protected
+          denied    | set-field    | shop        | Role/reader     | flux       | reverted
+          denied    | set-field    | shop        | RoleBinding/api | ''         | other
+          security  | set-field    | ''          | Namespace/shop  | ''         | protected
+          selector  | set-field    | shop        | Service/api     | ''         | own
+          finalizer | set-field    | shop        | Service/api     | ''         | other
+          cordoned  | uncordon     | ''          | Node/n1         | ''         | own
+          quota     | raise-quota  | shop        | ResourceQuota/q | controller | reverted
+          policy    | delete       | shop        | NetworkPolicy/p | ''         | other
+          later     | new-action   | shop        | Deployment/api  | ''         | other
+          """)
   void theChoiceFollowsTheFixItsObjectAndWhatManagesIt(
       String kind, String action, String namespace, String object, String tool, String expected) {
     assertThat(
@@ -65,11 +65,11 @@ final class FixChoiceFunctionTest {
       delimiter = '|',
       textBlock =
           """
-      roll-back raise-memory raise-cpu restart | Deployment StatefulSet DaemonSet
-      uncordon remove-taint raise-quota        | any
-      grow-volume delete rerun manual          | none
-      set-field                                | ConfigMap Deployment HorizontalPodAutoscaler Ingress Namespace NetworkPolicy ResourceQuota Role Service StatefulSet
-      """)
+          roll-back raise-memory raise-cpu restart | Deployment StatefulSet DaemonSet
+          uncordon remove-taint raise-quota        | any
+          grow-volume delete rerun manual          | none
+          set-field                                | ConfigMap Deployment HorizontalPodAutoscaler Ingress Namespace NetworkPolicy ResourceQuota Role Service StatefulSet
+          """)
   void theRowsThatParkedRunsReplayStayAsReleased(String actions, String objects) {
     for (String action : actions.split(" ", -1)) {
       List<FixRow> own =

@@ -107,10 +107,9 @@ final class OptionalOperandsTest {
     assertThat(Expressions.report(template, ROW)).isEqualTo("a-(?)");
     assertThatThrownBy(() -> Expressions.renderTree(template.text(), ROW))
         .hasMessageContaining("a value in it is absent")
-        .satisfies(
-            e ->
-                assertThat(Sentences.in(String.valueOf(e.getMessage()), Locale.JAPANESE))
-                    .doesNotContain("absent"));
+        .satisfies(e ->
+            assertThat(Sentences.in(String.valueOf(e.getMessage()), Locale.JAPANESE))
+                .doesNotContain("absent"));
   }
 
   @Test

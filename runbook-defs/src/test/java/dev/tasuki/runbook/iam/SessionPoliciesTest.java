@@ -39,21 +39,21 @@ class SessionPoliciesTest {
       delimiter = '|',
       textBlock =
           """
-      ec2:RebootInstances | instanceIds=i-1 | ec2:r:*:instance/i-1
-      ec2:CreateSnapshot | volumeId=vol-1 | ec2:*::snapshot/* ec2:r:*:volume/vol-1
-      ec2:CreateTags | resources=vol-1 | ec2:r:*:*/vol-1
-      ec2:CopySnapshot | sourceSnapshotId=snap-1 | *
-      rds:RebootDBInstance | dbInstanceIdentifier=Orders newDBInstanceIdentifier=old | rds:r:1:db:old rds:r:1:db:orders
-      rds:RebootDBInstance | dbInstanceIdentifier=* | *
-      rds:RebootDBInstance | dbInstanceIdentifier=${aws:username} | *
-      iam:PutRolePolicy | roleName=api policyName=p | iam::1:role/*/api iam::1:role/api
-      eks:UpdateAddon | clusterName=a addonName=b | eks:r:1:addon/a/b/* eks:r:1:podidentityassociation/a/*
-      sqs:PurgeQueue | queueUrl=https://sqs.example/1/jobs | sqs:r:1:jobs
-      sns:DeleteTopic | topicArn=arn:aws:sns:r:1:t | sns:r:1:t
-      route53:ChangeResourceRecordSets | hostedZoneId=/hostedzone/Z1 | route53:::hostedzone/Z1
-      secretsmanager:RotateSecret | secretId=a/b | secretsmanager:r:1:secret:a/b secretsmanager:r:1:secret:a/b-??????
-      lambda:UpdateAlias | functionName=f name=live | lambda:r:1:function:f lambda:r:1:function:f:*
-      """)
+          ec2:RebootInstances | instanceIds=i-1 | ec2:r:*:instance/i-1
+          ec2:CreateSnapshot | volumeId=vol-1 | ec2:*::snapshot/* ec2:r:*:volume/vol-1
+          ec2:CreateTags | resources=vol-1 | ec2:r:*:*/vol-1
+          ec2:CopySnapshot | sourceSnapshotId=snap-1 | *
+          rds:RebootDBInstance | dbInstanceIdentifier=Orders newDBInstanceIdentifier=old | rds:r:1:db:old rds:r:1:db:orders
+          rds:RebootDBInstance | dbInstanceIdentifier=* | *
+          rds:RebootDBInstance | dbInstanceIdentifier=${aws:username} | *
+          iam:PutRolePolicy | roleName=api policyName=p | iam::1:role/*/api iam::1:role/api
+          eks:UpdateAddon | clusterName=a addonName=b | eks:r:1:addon/a/b/* eks:r:1:podidentityassociation/a/*
+          sqs:PurgeQueue | queueUrl=https://sqs.example/1/jobs | sqs:r:1:jobs
+          sns:DeleteTopic | topicArn=arn:aws:sns:r:1:t | sns:r:1:t
+          route53:ChangeResourceRecordSets | hostedZoneId=/hostedzone/Z1 | route53:::hostedzone/Z1
+          secretsmanager:RotateSecret | secretId=a/b | secretsmanager:r:1:secret:a/b secretsmanager:r:1:secret:a/b-??????
+          lambda:UpdateAlias | functionName=f name=live | lambda:r:1:function:f lambda:r:1:function:f:*
+          """)
   void resourcesAreThoseThatTheParametersName(String action, String params, String arns) {
     List<RequestText> texts =
         RequestText.in(Splitter.on(' ').withKeyValueSeparator('=').split(params));
@@ -81,9 +81,8 @@ class SessionPoliciesTest {
                     .ofChange(Narrowing.RESOURCES, SHOP, "eu-west-1", params))
             .as(name + " " + operation)
             .isNotEmpty()
-            .allMatch(
-                policy ->
-                    policy.length() <= 2_048 && !policy.contains("${") && !policy.contains("[]"));
+            .allMatch(policy ->
+                policy.length() <= 2_048 && !policy.contains("${") && !policy.contains("[]"));
       }
     }
   }

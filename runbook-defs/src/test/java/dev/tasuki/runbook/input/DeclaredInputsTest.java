@@ -81,9 +81,9 @@ final class DeclaredInputsTest {
             Json.write(
                 json(
                     """
-        {'flag': 'a', 'percent': 100, 'note': '', 'until': '2027-01-01T00:00:00Z',
-         'rules': {'jp': [{'mode': 'FAST', 'hold': 'PT1M30S'}, {'mode': 'SLOW', 'hold': 'PT1H'}]}}
-        """)));
+                    {'flag': 'a', 'percent': 100, 'note': '', 'until': '2027-01-01T00:00:00Z',
+                     'rules': {'jp': [{'mode': 'FAST', 'hold': 'PT1M30S'}, {'mode': 'SLOW', 'hold': 'PT1H'}]}}
+                    """)));
   }
 
   @ParameterizedTest
@@ -91,14 +91,14 @@ final class DeclaredInputsTest {
       delimiter = '|',
       textBlock =
           """
-      {} | flag
-      {"flag": "A"} | [a-z]+
-      {"flag": "a", "flg": 1} | flg
-      {"flag": "a", "percent": 101} | 100
-      {"flag": "a", "percent": 1.5} | percent
-      {"flag": "a", "modes": ["fast"]} | FAST, SLOW
-      {"flag": "a", "rules": {"jp": [{}]}} | mode
-      """)
+          {} | flag
+          {"flag": "A"} | [a-z]+
+          {"flag": "a", "flg": 1} | flg
+          {"flag": "a", "percent": 101} | 100
+          {"flag": "a", "percent": 1.5} | percent
+          {"flag": "a", "modes": ["fast"]} | FAST, SLOW
+          {"flag": "a", "rules": {"jp": [{}]}} | mode
+          """)
   void aWrongInputIsRefused(String given, String said) {
     assertThatThrownBy(() -> Inputs.decode(action.contract(), json(given)))
         .isInstanceOf(RunbookException.class)
@@ -116,13 +116,13 @@ final class DeclaredInputsTest {
       delimiter = '|',
       textBlock =
           """
-      {"previous": null} | output.previous is missing
-      {"previous": "hunter2"} | output.previous must have the type int
-      {"previous": 1.5} | output.previous must have the type int
-      {"previous": 18446744073709551617} | output.previous must have the type int
-      {"previous": 1, "seen": ["hunter2"]} | output.seen[] must be one of FAST, SLOW
-      {"previous": 1, "seen": [null]} | output.seen[] must have the type string
-      """)
+          {"previous": null} | output.previous is missing
+          {"previous": "hunter2"} | output.previous must have the type int
+          {"previous": 1.5} | output.previous must have the type int
+          {"previous": 18446744073709551617} | output.previous must have the type int
+          {"previous": 1, "seen": ["hunter2"]} | output.seen[] must be one of FAST, SLOW
+          {"previous": 1, "seen": [null]} | output.seen[] must have the type string
+          """)
   void aWrongOutputIsRefusedWithoutItsValue(String answer, String said) {
     assertThatThrownBy(() -> action.checkedOutput(json(answer)))
         .hasMessageContaining(said)

@@ -119,12 +119,11 @@ final class CustomisedTest {
 
     assertThat(guard(parent)).contains("33 %");
     Map.of("prod-a", "10 %", "prod-b", "40 %", "stage-a", "50 %")
-        .forEach(
-            (name, value) -> {
-              CheckedRunbook alone = library.find("node-replace").orElseThrow().on(cluster(name));
-              assertThat(guard(alone.pin())).contains(value);
-              assertThat(guard(parent.child("node-replace", cluster(name)))).contains(value);
-            });
+        .forEach((name, value) -> {
+          CheckedRunbook alone = library.find("node-replace").orElseThrow().on(cluster(name));
+          assertThat(guard(alone.pin())).contains(value);
+          assertThat(guard(parent.child("node-replace", cluster(name)))).contains(value);
+        });
   }
 
   @Test

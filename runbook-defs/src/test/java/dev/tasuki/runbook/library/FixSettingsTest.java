@@ -39,20 +39,20 @@ final class FixSettingsTest {
       delimiter = '|',
       textBlock =
           """
-      causes: [crash], runbook: heap-dump, with: { pod: "${cause.pod}", keep: 7d } | ''
-      causes: [memory-leek], runbook: heap-dump                           | did you mean "memory-leak"
-      causes: [], runbook: heap-dump                                      | "causes" is empty
-      causes: [crash], namespaces: [], runbook: heap-dump                 | "namespaces" is empty
-      causes: [crash], namespaces: [Shop], runbook: heap-dump             | name of a namespace
-      causes: [crash]                                                     | "runbook"
-      causes: [crash], runbook: heap-dump, with: { pod: "${cause.pods}" } | unknown or unclosed
-      causes: [crash], runbook: heap-dump, with: { pod: "${cause.pod" }   | unknown or unclosed
-      causes: [crash], runbook: heap-dum                                  | did you mean "heap-dump"
-      causes: [crash], runbook: batch-rerun                               | which is not loaded
-      causes: [crash], runbook: heap-dump                                 | needs the parameter "pod"
-      causes: [crash], runbook: heap-dump, with: { pod: a, kep: 7d }      | has no parameter "kep"
-      causes: [crash], runbook: heap-dump, with: { pod: a, keep: long }   | keep is "long"
-      """)
+          causes: [crash], runbook: heap-dump, with: { pod: "${cause.pod}", keep: 7d } | ''
+          causes: [memory-leek], runbook: heap-dump                           | did you mean "memory-leak"
+          causes: [], runbook: heap-dump                                      | "causes" is empty
+          causes: [crash], namespaces: [], runbook: heap-dump                 | "namespaces" is empty
+          causes: [crash], namespaces: [Shop], runbook: heap-dump             | name of a namespace
+          causes: [crash]                                                     | "runbook"
+          causes: [crash], runbook: heap-dump, with: { pod: "${cause.pods}" } | unknown or unclosed
+          causes: [crash], runbook: heap-dump, with: { pod: "${cause.pod" }   | unknown or unclosed
+          causes: [crash], runbook: heap-dum                                  | did you mean "heap-dump"
+          causes: [crash], runbook: batch-rerun                               | which is not loaded
+          causes: [crash], runbook: heap-dump                                 | needs the parameter "pod"
+          causes: [crash], runbook: heap-dump, with: { pod: a, kep: 7d }      | has no parameter "kep"
+          causes: [crash], runbook: heap-dump, with: { pod: a, keep: long }   | keep is "long"
+          """)
   void aMistakeInARowIsNamed(String row, String expected, @TempDir Path folder) throws IOException {
     Files.writeString(
         Files.createDirectory(folder.resolve("own")).resolve("heap-dump.yaml"), RUNBOOK);

@@ -41,59 +41,59 @@ final class FixTableTest {
       delimiter = '|',
       textBlock =
           """
-      memory-leak         | roll-back    | Deployment/api  | ''               | workload-diagnose namespace=shop workload=Service/web
-      memory-leak         | roll-back    | Deployment/api  | flux git         | gitops-fix namespace=shop only=Deployment/api workload=Service/web
-      memory-leak         | roll-back    | Deployment/api  | argocd corrected | argocd-sync-recover application=store namespace=argo
-      memory-limit        | raise-memory | Deployment/api  | ''               | workload-diagnose namespace=shop workload=Service/web
-      memory-limit        | raise-memory | Deployment/api  | flux git         | gitops-fix namespace=shop only=Deployment/api workload=Service/web
-      memory-limit        | raise-memory | Deployment/api  | argocd corrected | argocd-sync-recover application=store namespace=argo
-      cpu-throttled       | raise-cpu    | Deployment/api  | ''               | workload-diagnose namespace=shop workload=Service/web
-      cpu-throttled       | raise-cpu    | Deployment/api  | flux git         | gitops-fix namespace=shop only=Deployment/api workload=Service/web
-      cpu-throttled       | raise-cpu    | Deployment/api  | argocd corrected | argocd-sync-recover application=store namespace=argo
-      quota               | raise-quota  | ResourceQuota/q | ''               | workload-diagnose namespace=shop workload=Service/web
-      quota               | raise-quota  | ResourceQuota/q | flux git         | gitops-fix namespace=shop only=ResourceQuota/q workload=Service/web
-      quota               | raise-quota  | ResourceQuota/q | argocd corrected | argocd-sync-recover application=store namespace=argo
-      service-selector    | set-field    | Service/api     | ''               | workload-diagnose namespace=shop workload=Service/web
-      service-selector    | set-field    | Service/api     | flux git         | gitops-fix namespace=shop only=Service/api workload=Service/web
-      service-selector    | set-field    | Service/api     | argocd corrected | argocd-sync-recover application=store namespace=argo
-      release             | roll-back    | Deployment/api  | helm             | workload-diagnose namespace=shop workload=Service/web
-      release             | roll-back    | Deployment/api  | argocd           | gitops-fix namespace=shop only=Deployment/api workload=Service/web
-      release             | roll-back    | Deployment/api  | argocd pause     | release-rollback argoNamespace=argo namespace=shop workload=Deployment/api
-      release             | roll-back    | Deployment/api  | flux direct      | release-rollback namespace=shop workload=Deployment/api
-      release             | roll-back    | Deployment/api  | flux corrected   | ''
-      release             | roll-back    | Deployment/api  | flux manual      | ''
-      release             | roll-back    | Deployment/api  | controller       | ''
-      memory-limit        | raise-memory | Deployment/api  | argocd pause     | pod-oom-eviction-recover argoNamespace=argo namespace=shop workload=Deployment/api
-      memory-limit        | raise-memory | CronJob/bill    | ''               | ''
-      memory-leak         | manual       | Deployment/api  | ''               | ''
-      memory-leak         | raise-memory | Deployment/api  | ''               | ''
-      cpu-throttled       | raise-cpu    | Deployment/api  | argocd pause     | ''
-      scaled-to-zero      | set-field    | Deployment/api  | argocd pause 3   | release-rollback argoNamespace=argo namespace=shop workload=Application/store
-      scaled-to-zero      | set-field    | Deployment/api  | argocd pause     | ''
-      api-forbidden       | set-field    | Role/reader     | ''               | ''
-      api-forbidden       | set-field    | Role/reader     | flux git         | ''
-      finalizer           | set-field    | Service/api     | ''               | ''
-      config-changed      | manual       | ConfigMap/c     | flux git         | gitops-fix namespace=shop only=ConfigMap/c workload=Service/web
-      config-changed      | manual       | ConfigMap/c     | argocd corrected | argocd-sync-recover application=store namespace=argo
-      config-changed      | manual       | Secret/c        | flux             | ''
-      config-stale        | restart      | Deployment/api  | flux             | workload-diagnose namespace=shop workload=Service/web
-      node-cordoned       | uncordon     | Node/n1         | ''               | workload-diagnose namespace=shop workload=Service/web
-      node-tainted        | remove-taint | Node/n1         | ''               | workload-diagnose namespace=shop workload=Service/web
-      image-missing still-running | manual       | Deployment/api  | ''               | image-pull-recover namespace=shop workload=Deployment/api
-      image-missing       | manual       | Deployment/api  | ''               | ''
-      evicted             | manual       | Deployment/api  | flux             | pod-oom-eviction-recover namespace=shop workload=Deployment/api
-      node-down           | manual       | Node/n1         | ''               | node-replace node=n1
-      node-pressure       | manual       | Node/n1         | ''               | node-retire node=n1
-      node-slow           | manual       | Node/n1         | ''               | node-retire node=n1
-      noisy-neighbour n1  | manual       | Pod/miner       | ''               | node-load-relieve node=n1 resource=cpu
-      volume-filling      | grow-volume  | PersistentVolumeClaim/db | ''               | volume-capacity-iops-recover volume=shop/db
-      webhook unreachable | set-field    | MutatingWebhookConfiguration/w | ''               | admission-webhook-bypass bypass=true
-      webhook unreachable | manual       | MutatingWebhookConfiguration/w | ''               | admission-webhook-bypass bypass=false
-      webhook             | manual       | Deployment/api  | ''               | ''
-      network-policy      | delete       | NetworkPolicy/p | ''               | network-policy-restore delete=true namespace=shop policy=p
-      network-policy      | delete       | NetworkPolicy/p | flux             | ''
-      job-failed          | rerun        | Job/bill        | ''               | batch-rerun job=bill namespace=shop
-      """)
+          memory-leak         | roll-back    | Deployment/api  | ''               | workload-diagnose namespace=shop workload=Service/web
+          memory-leak         | roll-back    | Deployment/api  | flux git         | gitops-fix namespace=shop only=Deployment/api workload=Service/web
+          memory-leak         | roll-back    | Deployment/api  | argocd corrected | argocd-sync-recover application=store namespace=argo
+          memory-limit        | raise-memory | Deployment/api  | ''               | workload-diagnose namespace=shop workload=Service/web
+          memory-limit        | raise-memory | Deployment/api  | flux git         | gitops-fix namespace=shop only=Deployment/api workload=Service/web
+          memory-limit        | raise-memory | Deployment/api  | argocd corrected | argocd-sync-recover application=store namespace=argo
+          cpu-throttled       | raise-cpu    | Deployment/api  | ''               | workload-diagnose namespace=shop workload=Service/web
+          cpu-throttled       | raise-cpu    | Deployment/api  | flux git         | gitops-fix namespace=shop only=Deployment/api workload=Service/web
+          cpu-throttled       | raise-cpu    | Deployment/api  | argocd corrected | argocd-sync-recover application=store namespace=argo
+          quota               | raise-quota  | ResourceQuota/q | ''               | workload-diagnose namespace=shop workload=Service/web
+          quota               | raise-quota  | ResourceQuota/q | flux git         | gitops-fix namespace=shop only=ResourceQuota/q workload=Service/web
+          quota               | raise-quota  | ResourceQuota/q | argocd corrected | argocd-sync-recover application=store namespace=argo
+          service-selector    | set-field    | Service/api     | ''               | workload-diagnose namespace=shop workload=Service/web
+          service-selector    | set-field    | Service/api     | flux git         | gitops-fix namespace=shop only=Service/api workload=Service/web
+          service-selector    | set-field    | Service/api     | argocd corrected | argocd-sync-recover application=store namespace=argo
+          release             | roll-back    | Deployment/api  | helm             | workload-diagnose namespace=shop workload=Service/web
+          release             | roll-back    | Deployment/api  | argocd           | gitops-fix namespace=shop only=Deployment/api workload=Service/web
+          release             | roll-back    | Deployment/api  | argocd pause     | release-rollback argoNamespace=argo namespace=shop workload=Deployment/api
+          release             | roll-back    | Deployment/api  | flux direct      | release-rollback namespace=shop workload=Deployment/api
+          release             | roll-back    | Deployment/api  | flux corrected   | ''
+          release             | roll-back    | Deployment/api  | flux manual      | ''
+          release             | roll-back    | Deployment/api  | controller       | ''
+          memory-limit        | raise-memory | Deployment/api  | argocd pause     | pod-oom-eviction-recover argoNamespace=argo namespace=shop workload=Deployment/api
+          memory-limit        | raise-memory | CronJob/bill    | ''               | ''
+          memory-leak         | manual       | Deployment/api  | ''               | ''
+          memory-leak         | raise-memory | Deployment/api  | ''               | ''
+          cpu-throttled       | raise-cpu    | Deployment/api  | argocd pause     | ''
+          scaled-to-zero      | set-field    | Deployment/api  | argocd pause 3   | release-rollback argoNamespace=argo namespace=shop workload=Application/store
+          scaled-to-zero      | set-field    | Deployment/api  | argocd pause     | ''
+          api-forbidden       | set-field    | Role/reader     | ''               | ''
+          api-forbidden       | set-field    | Role/reader     | flux git         | ''
+          finalizer           | set-field    | Service/api     | ''               | ''
+          config-changed      | manual       | ConfigMap/c     | flux git         | gitops-fix namespace=shop only=ConfigMap/c workload=Service/web
+          config-changed      | manual       | ConfigMap/c     | argocd corrected | argocd-sync-recover application=store namespace=argo
+          config-changed      | manual       | Secret/c        | flux             | ''
+          config-stale        | restart      | Deployment/api  | flux             | workload-diagnose namespace=shop workload=Service/web
+          node-cordoned       | uncordon     | Node/n1         | ''               | workload-diagnose namespace=shop workload=Service/web
+          node-tainted        | remove-taint | Node/n1         | ''               | workload-diagnose namespace=shop workload=Service/web
+          image-missing still-running | manual       | Deployment/api  | ''               | image-pull-recover namespace=shop workload=Deployment/api
+          image-missing       | manual       | Deployment/api  | ''               | ''
+          evicted             | manual       | Deployment/api  | flux             | pod-oom-eviction-recover namespace=shop workload=Deployment/api
+          node-down           | manual       | Node/n1         | ''               | node-replace node=n1
+          node-pressure       | manual       | Node/n1         | ''               | node-retire node=n1
+          node-slow           | manual       | Node/n1         | ''               | node-retire node=n1
+          noisy-neighbour n1  | manual       | Pod/miner       | ''               | node-load-relieve node=n1 resource=cpu
+          volume-filling      | grow-volume  | PersistentVolumeClaim/db | ''               | volume-capacity-iops-recover volume=shop/db
+          webhook unreachable | set-field    | MutatingWebhookConfiguration/w | ''               | admission-webhook-bypass bypass=true
+          webhook unreachable | manual       | MutatingWebhookConfiguration/w | ''               | admission-webhook-bypass bypass=false
+          webhook             | manual       | Deployment/api  | ''               | ''
+          network-policy      | delete       | NetworkPolicy/p | ''               | network-policy-restore delete=true namespace=shop policy=p
+          network-policy      | delete       | NetworkPolicy/p | flux             | ''
+          job-failed          | rerun        | Job/bill        | ''               | batch-rerun job=bill namespace=shop
+          """)
   void eachRowNamesARunbookThatAcceptsItsParameters(
       String kind, String action, String object, String control, String expected) {
     String[] words = control.split(" ", -1);
@@ -118,11 +118,10 @@ final class FixTableTest {
     assertThat(Stream.of(CauseKind.values()).flatMap(cause -> FixTable.fixes(cause).stream()))
         .contains(FixKind.values());
     assertThat(Stream.of(FixKind.values()).flatMap(fix -> FixTable.rows(fix).stream()))
-        .allSatisfy(
-            row ->
-                assertThat(parameters(row.runbook()))
-                    .map(Parameter::name)
-                    .containsAll(row.parameters().keySet()));
+        .allSatisfy(row ->
+            assertThat(parameters(row.runbook()))
+                .map(Parameter::name)
+                .containsAll(row.parameters().keySet()));
   }
 
   @Test

@@ -23,15 +23,13 @@ final class FixesPage {
     Stream.of(CauseKind.values())
         .sorted(Comparator.comparing(FixesPage::word))
         .collect(Collectors.groupingBy(FixTable::fixes, LinkedHashMap::new, Collectors.toList()))
-        .forEach(
-            (fixes, causes) ->
-                page.append(
-                    line(
-                        list(
-                            causes.stream()
-                                .map(cause -> "`" + Json.convert(cause, String.class) + "`"),
-                            ""),
-                        list(fixes.stream().map(FixesPage::word), "none"))));
+        .forEach((fixes, causes) ->
+            page.append(
+                line(
+                    list(
+                        causes.stream().map(cause -> "`" + Json.convert(cause, String.class) + "`"),
+                        ""),
+                    list(fixes.stream().map(FixesPage::word), "none"))));
     page.append("\n| fix | when the diagnosis proposes it |\n| --- | --- |\n");
     for (FixKind fix : FixKind.values()) {
       page.append(line(word(fix), when(fix)));

@@ -42,10 +42,8 @@ class PackingTest {
             BundledFiles.of(List.of(folder.resolve("x"), folder.resolve("y")), new Problems())
                 .texts())
         .containsOnlyKeys("x/a.yaml", "y/a.yaml");
-    assertThatThrownBy(
-            () ->
-                BundledFiles.of(
-                    List.of(folder.resolve("x"), folder.resolve("z/x")), new Problems()))
+    assertThatThrownBy(() ->
+            BundledFiles.of(List.of(folder.resolve("x"), folder.resolve("z/x")), new Problems()))
         .isInstanceOf(RunbookException.class)
         .hasMessageContaining("two files would be \"x/a.yaml\"");
   }

@@ -79,10 +79,9 @@ final class RunbookDiagram {
     List<Arrow> open = from;
     List<List<PlannedStep>> shown =
         trees(steps).stream()
-            .filter(
-                tree ->
-                    tree.getFirst().kind() != Kind.UNDO
-                        && tree.stream().anyMatch(RunbookDiagram::drawn))
+            .filter(tree ->
+                tree.getFirst().kind() != Kind.UNDO
+                    && tree.stream().anyMatch(RunbookDiagram::drawn))
             .toList();
     for (List<List<PlannedStep>> alternatives : ExclusiveSteps.grouped(shown)) {
       List<Arrow> after = new ArrayList<>();
@@ -175,13 +174,12 @@ final class RunbookDiagram {
 
   private List<Arrow> labelled(List<Arrow> arrows, String label) {
     return arrows.stream()
-        .map(
-            one ->
-                new Arrow(
-                    one.from(),
-                    one.label().isEmpty() || one.label().endsWith(label)
-                        ? label
-                        : one.label() + language.say("; ", "、") + label))
+        .map(one ->
+            new Arrow(
+                one.from(),
+                one.label().isEmpty() || one.label().endsWith(label)
+                    ? label
+                    : one.label() + language.say("; ", "、") + label))
         .toList();
   }
 

@@ -63,14 +63,13 @@ final class RunbookPage {
                 language.say("What must hold", "前提条件とガード"),
                 language.say("guard | kind | condition", "ガード | 種類 | 条件"),
                 pinned.guards().values().stream()
-                    .map(
-                        guard ->
-                            List.of(
-                                "`" + guard.id() + "`",
-                                premise.contains(guard.id())
-                                    ? language.say("premise", "前提条件")
-                                    : language.say("guard", "ガード"),
-                                known.of(new Template(guard.title())))))
+                    .map(guard ->
+                        List.of(
+                            "`" + guard.id() + "`",
+                            premise.contains(guard.id())
+                                ? language.say("premise", "前提条件")
+                                : language.say("guard", "ガード"),
+                            known.of(new Template(guard.title())))))
             + table(
                 language.say("When it refuses or is held", "実行を拒否または保留する場合"),
                 language.say("what it says", "メッセージ"),
@@ -99,23 +98,23 @@ final class RunbookPage {
     return language
         .say(
             """
-        # %1$s: %2$s
+            # %1$s: %2$s
 
-        [All runbooks](README.md) · [日本語](%1$s.ja.md)
+            [All runbooks](README.md) · [日本語](%1$s.ja.md)
 
-        %3$s
+            %3$s
 
-        Target: %4$s. [Source](../../runbook-defs/library/%5$s/%1$s/%1$s.yaml). `tasuki describe %1$s --details` lists every step.
-        """,
+            Target: %4$s. [Source](../../runbook-defs/library/%5$s/%1$s/%1$s.yaml). `tasuki describe %1$s --details` lists every step.
+            """,
             """
-        # %1$s: %2$s
+            # %1$s: %2$s
 
-        [ランブック一覧](README.ja.md) · [English](%1$s.md)
+            [ランブック一覧](README.ja.md) · [English](%1$s.md)
 
-        %3$s
+            %3$s
 
-        対象: %4$s。[ソース](../../runbook-defs/library/%5$s/%1$s/%1$s.yaml)。全ステップは `tasuki describe %1$s --details` で確認できます。
-        """)
+            対象: %4$s。[ソース](../../runbook-defs/library/%5$s/%1$s/%1$s.yaml)。全ステップは `tasuki describe %1$s --details` で確認できます。
+            """)
         .formatted(
             it.id(),
             it.title(),
@@ -128,11 +127,10 @@ final class RunbookPage {
   static String table(String heading, String columns, Stream<List<String>> rows) {
     String body =
         rows.distinct()
-            .map(
-                row ->
-                    row.stream()
-                        .map(cell -> cell.replaceAll("\\s+", " ").replace("|", "\\|"))
-                        .collect(Collectors.joining(" | ", "| ", " |\n")))
+            .map(row ->
+                row.stream()
+                    .map(cell -> cell.replaceAll("\\s+", " ").replace("|", "\\|"))
+                    .collect(Collectors.joining(" | ", "| ", " |\n")))
             .collect(Collectors.joining());
     return body.isEmpty()
         ? ""
@@ -156,11 +154,10 @@ final class RunbookPage {
   private List<String> parameter(Parameter it) {
     String preset =
         it.defaultValue()
-            .map(
-                value ->
-                    it.type() == ParameterType.DURATION
-                        ? DurationText.write(Values.duration(value))
-                        : value.toString())
+            .map(value ->
+                it.type() == ParameterType.DURATION
+                    ? DurationText.write(Values.duration(value))
+                    : value.toString())
             .filter(value -> !value.isEmpty())
             .map(value -> "`" + value + "`")
             .orElse(it.required() ? language.say("required", "必須") : language.say("none", "なし"));
@@ -224,24 +221,20 @@ final class RunbookPage {
     Map<String, SortedSet<String>> rights = new TreeMap<>();
     runbook.calls().stream()
         .flatMap(call -> call.permissions().stream())
-        .map(
-            permission ->
-                switch (permission) {
-                  case Permission.Rbac rbac ->
-                      Map.entry("Kubernetes `" + rbac.resource() + "`", rbac.verbs());
-                  case Permission.Iam iam ->
-                      Map.entry(
-                          "AWS `" + iam.action().replaceFirst(":.*", "") + "`",
-                          List.of(iam.action().replaceFirst(".*:", "")));
-                  case Permission.SlackScope slack -> Map.entry("Slack", List.of(slack.scope()));
-                  case Permission.Integration other ->
-                      Map.entry(language.say("other systems", "外部システム"), List.of(other.what()));
-                })
-        .forEach(
-            right ->
-                rights
-                    .computeIfAbsent(right.getKey(), _ -> new TreeSet<>())
-                    .addAll(right.getValue()));
+        .map(permission ->
+            switch (permission) {
+              case Permission.Rbac rbac ->
+                  Map.entry("Kubernetes `" + rbac.resource() + "`", rbac.verbs());
+              case Permission.Iam iam ->
+                  Map.entry(
+                      "AWS `" + iam.action().replaceFirst(":.*", "") + "`",
+                      List.of(iam.action().replaceFirst(".*:", "")));
+              case Permission.SlackScope slack -> Map.entry("Slack", List.of(slack.scope()));
+              case Permission.Integration other ->
+                  Map.entry(language.say("other systems", "外部システム"), List.of(other.what()));
+            })
+        .forEach(right ->
+            rights.computeIfAbsent(right.getKey(), _ -> new TreeSet<>()).addAll(right.getValue()));
     return rights.entrySet().stream()
         .map(one -> List.of(one.getKey(), String.join(", ", one.getValue())));
   }

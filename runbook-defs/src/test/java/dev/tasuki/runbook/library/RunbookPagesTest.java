@@ -83,19 +83,16 @@ final class RunbookPagesTest {
 
   private static Stream<List<String>> alerts(RunbookDefinition it, PageLanguage language) {
     return it.triggers().stream()
-        .flatMap(
-            trigger ->
-                Stream.concat(
-                        AlertFailure.examplesOf(trigger).stream(),
-                        NAMING
-                            .matcher(trigger.when().text().replaceAll("\\s+", " "))
-                            .results()
-                            .filter(match -> match.group("not") == null)
-                            .flatMap(match -> QUOTED.matcher(match.group("names")).results())
-                            .map(name -> name.group(1)))
-                    .map(
-                        name ->
-                            List.of("`" + name + "`", trigger.source(), link(it.id(), language))));
+        .flatMap(trigger ->
+            Stream.concat(
+                    AlertFailure.examplesOf(trigger).stream(),
+                    NAMING
+                        .matcher(trigger.when().text().replaceAll("\\s+", " "))
+                        .results()
+                        .filter(match -> match.group("not") == null)
+                        .flatMap(match -> QUOTED.matcher(match.group("names")).results())
+                        .map(name -> name.group(1)))
+                .map(name -> List.of("`" + name + "`", trigger.source(), link(it.id(), language))));
   }
 
   /** Of a line {@code names = ids}. What no runbook serves names a page of the manual. */

@@ -40,11 +40,10 @@ final class ShippedFilesTest {
         .filteredOn(Fixes::is)
         // No guard can read every cluster. Each of its changes expects the image that was found.
         .filteredOn(runbook -> !runbook.definition().id().equals("vulnerable-image-contain"))
-        .allSatisfy(
-            runbook ->
-                assertThat(runbook.definition().premise())
-                    .as("premise of %s", runbook.definition().id())
-                    .isNotEmpty());
+        .allSatisfy(runbook ->
+            assertThat(runbook.definition().premise())
+                .as("premise of %s", runbook.definition().id())
+                .isNotEmpty());
   }
 
   @Test
@@ -73,15 +72,13 @@ final class ShippedFilesTest {
     Map<String, Set<String>> users = new HashMap<>();
     Library.load(List.of(), StandardCatalogue.get())
         .runbooks()
-        .forEach(
-            (id, runbook) -> {
-              String folder = ShippedFiles.folders().get(id) + "/" + id;
-              users.put(id, Set.of(folder));
-              runbook.uses().stream()
-                  .filter(use -> use.kind() != FileKind.RUNBOOK)
-                  .forEach(
-                      part -> users.computeIfAbsent(part.id(), _ -> new HashSet<>()).add(folder));
-            });
+        .forEach((id, runbook) -> {
+          String folder = ShippedFiles.folders().get(id) + "/" + id;
+          users.put(id, Set.of(folder));
+          runbook.uses().stream()
+              .filter(use -> use.kind() != FileKind.RUNBOOK)
+              .forEach(part -> users.computeIfAbsent(part.id(), _ -> new HashSet<>()).add(folder));
+        });
 
     for (String path : ShippedPaths.list()) {
       String name = Path.of(path).getFileName().toString();

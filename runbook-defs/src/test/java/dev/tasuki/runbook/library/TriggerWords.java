@@ -148,11 +148,10 @@ final class TriggerWords {
     }
     String values = listed(texts.stream().map(TriggerWords::code).toList());
     return subject(value)
-        .map(
-            name ->
-                holds
-                    ? say("%s is %s", "%s が %s である", name, values)
-                    : say("%s is not %s", "%s が %s でない", name, values));
+        .map(name ->
+            holds
+                ? say("%s is %s", "%s が %s である", name, values)
+                : say("%s is not %s", "%s が %s でない", name, values));
   }
 
   private String failures(List<String> words) {
@@ -182,11 +181,8 @@ final class TriggerWords {
 
   private Optional<String> present(ExpressionTree value, boolean holds) {
     return subject(value)
-        .map(
-            name ->
-                holds
-                    ? say("%s is given", "%s がある", name)
-                    : say("%s is not given", "%s がない", name));
+        .map(name ->
+            holds ? say("%s is given", "%s がある", name) : say("%s is not given", "%s がない", name));
   }
 
   private Optional<String> tested(

@@ -11,15 +11,15 @@ final class ExclusiveStepsTest {
       delimiter = ';',
       textBlock =
           """
-      vars.fix == "a"; params.on && vars.fix in ["b", "c"]; true
-      vars.bad; !vars.bad; true
-      vars.of.startsWith("Pod/"); vars.of.startsWith("Job/"); true
-      vars.of.startsWith("a"); vars.of.startsWith("ab"); false
-      vars.fix == "a" || params.on; vars.fix == "b"; false
-      vars.fix != "a"; vars.fix != "b"; false
-      vars.fix in ["a", "b"]; vars.fix != "a"; false
-      state.copy == "done"; state.copy == "pending"; false
-      """)
+          vars.fix == "a"; params.on && vars.fix in ["b", "c"]; true
+          vars.bad; !vars.bad; true
+          vars.of.startsWith("Pod/"); vars.of.startsWith("Job/"); true
+          vars.of.startsWith("a"); vars.of.startsWith("ab"); false
+          vars.fix == "a" || params.on; vars.fix == "b"; false
+          vars.fix != "a"; vars.fix != "b"; false
+          vars.fix in ["a", "b"]; vars.fix != "a"; false
+          state.copy == "done"; state.copy == "pending"; false
+          """)
   void stepsAreAlternativesOnlyIfTheirConditionsCannotBothHold(
       String one, String other, boolean exclusive) {
     assertThat(ExclusiveSteps.exclude(one, other)).isEqualTo(exclusive);

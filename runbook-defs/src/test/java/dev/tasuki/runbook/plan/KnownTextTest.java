@@ -54,9 +54,8 @@ class KnownTextTest {
 
   private static List<String> titles(KnownText known) {
     return Outline.of(runbook().definition()).placedSteps().stream()
-        .flatMap(
-            placed ->
-                placed.step().head().title().map(title -> known.at(placed).of(title)).stream())
+        .flatMap(placed ->
+            placed.step().head().title().map(title -> known.at(placed).of(title)).stream())
         .toList();
   }
 

@@ -38,10 +38,8 @@ final class ShippedPlansTest {
       assertThat(
               steps.stream()
                   .flatMap(ShippedPlansTest::texts)
-                  .filter(
-                      text ->
-                          text.matches(
-                              "(?s).*(…|‹\\??›|\\$\\{|&&|\\b(steps|vars|params)\\.\\w).*")))
+                  .filter(text ->
+                      text.matches("(?s).*(…|‹\\??›|\\$\\{|&&|\\b(steps|vars|params)\\.\\w).*")))
           .as(id)
           .isEmpty();
       for (PlannedStep step : steps) {

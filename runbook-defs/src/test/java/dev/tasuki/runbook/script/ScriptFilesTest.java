@@ -158,19 +158,19 @@ class ScriptFilesTest {
       delimiter = '|',
       textBlock =
           """
-      ../outside.sh | not a valid path
-      /outside.sh | not a valid path
-      .env | not a valid path
-      "${params.dir}" | not a valid path
-      [a.sh] | not a valid path
-      link.sh | leads out of the folder
-      tasuki.yml | does not end in
-      missing.sh | there is no file
-      sub | not a regular file
-      sub/empty.sh | is empty
-      long.sh | 65536
-      sjis.sh | UTF-8
-      """)
+          ../outside.sh | not a valid path
+          /outside.sh | not a valid path
+          .env | not a valid path
+          "${params.dir}" | not a valid path
+          [a.sh] | not a valid path
+          link.sh | leads out of the folder
+          tasuki.yml | does not end in
+          missing.sh | there is no file
+          sub | not a regular file
+          sub/empty.sh | is empty
+          long.sh | 65536
+          sjis.sh | UTF-8
+          """)
   void aFileThatCannotBeAScriptGetsOneError(String path, String error) throws IOException {
     write("a.yaml", reading("file: " + path));
     write("sub/empty.sh", "\n");

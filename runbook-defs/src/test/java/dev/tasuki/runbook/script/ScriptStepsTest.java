@@ -38,12 +38,12 @@ class ScriptStepsTest {
   private static final String CHANGE =
       HEAD
           + """
-      lock: hosts
-      steps:
-        - id: change
-          gate: Change it?
-          undo: { none: It cannot be undone. }
-      """;
+          lock: hosts
+          steps:
+            - id: change
+              gate: Change it?
+              undo: { none: It cannot be undone. }
+          """;
 
   @Test
   void aDiskCanBePolledWithoutAGate() {
@@ -93,16 +93,15 @@ class ScriptStepsTest {
 
     assertThat(actions(check(caller, block)))
         .hasSize(2)
-        .allSatisfy(
-            step -> {
-              RunScript.Input input =
-                  Inputs.decode(
-                      RunScript.CONTRACT,
-                      Json.tree(Expressions.renderTree(step.with(), Bindings.of(Map.of()))));
-              assertThat(input.script()).isEqualTo(text);
-              assertThat(input.probe()).contains(text);
-              assertThat(WrittenScript.of(step.action(), step.with())).contains(input.code());
-            });
+        .allSatisfy(step -> {
+          RunScript.Input input =
+              Inputs.decode(
+                  RunScript.CONTRACT,
+                  Json.tree(Expressions.renderTree(step.with(), Bindings.of(Map.of()))));
+          assertThat(input.script()).isEqualTo(text);
+          assertThat(input.probe()).contains(text);
+          assertThat(WrittenScript.of(step.action(), step.with())).contains(input.code());
+        });
   }
 
   @ParameterizedTest
@@ -110,27 +109,27 @@ class ScriptStepsTest {
       delimiter = '|',
       textBlock =
           """
-      interpreter: "${params.dir}" | without quotes or templates
-      interpreter: "sh; reboot" | without quotes or templates
-      identity: "${params.host}" | takes no template
-      env: "${ {params.dir: params.dir} }" | must be literal
-      secrets: "${dyn(params.dir)}" | must be literal
-      env: { "${params.dir}": x } | not a valid name
-      env: { BASH_ENV: x } | is reserved
-      env: { A: "${optional.of(params.dir)}" } | orValue
-      secrets: { LD_PRELOAD: "secret:runner/a" } | is reserved
-      secrets: { A: hunter2 } | secret
-      secrets: { A: "secret:runner/${params.dir}" } | secret
-      env: { A: x }, secrets: { A: "secret:runner/a" } | in both
-      outputs: { a: integer } | unknown type
-      outputs: { a-b: int } | not a valid name
-      outputs: { a: optional secret } | cannot be optional
-      outputs: "${params.dir}" | takes no template
-      exitCodes: [256] | not an exit code
-      exitCodes: ["${size(params.dir)}"] | takes no template
-      probe: date | no input
-      file: a.sh | cannot both be given
-      """)
+          interpreter: "${params.dir}" | without quotes or templates
+          interpreter: "sh; reboot" | without quotes or templates
+          identity: "${params.host}" | takes no template
+          env: "${ {params.dir: params.dir} }" | must be literal
+          secrets: "${dyn(params.dir)}" | must be literal
+          env: { "${params.dir}": x } | not a valid name
+          env: { BASH_ENV: x } | is reserved
+          env: { A: "${optional.of(params.dir)}" } | orValue
+          secrets: { LD_PRELOAD: "secret:runner/a" } | is reserved
+          secrets: { A: hunter2 } | secret
+          secrets: { A: "secret:runner/${params.dir}" } | secret
+          env: { A: x }, secrets: { A: "secret:runner/a" } | in both
+          outputs: { a: integer } | unknown type
+          outputs: { a-b: int } | not a valid name
+          outputs: { a: optional secret } | cannot be optional
+          outputs: "${params.dir}" | takes no template
+          exitCodes: [256] | not an exit code
+          exitCodes: ["${size(params.dir)}"] | takes no template
+          probe: date | no input
+          file: a.sh | cannot both be given
+          """)
   void aWrongInputGetsOneError(String input, String error) {
     assertThat(errors(check(reading("script: date, " + input))))
         .singleElement()
@@ -220,15 +219,15 @@ class ScriptStepsTest {
       delimiter = '|',
       textBlock =
           """
-      secrets: { A: "${steps.look.outputs.password}" } |
-      env: { A: "${steps.look.outputs.percent + size(steps.look.outputs.names)}" } |
-      env: { A: "${steps.look.outputs.note.orValue(params.dir)}" } |
-      env: { A: "${steps.look.outputs.password}" } | takes no secret
-      env: { A: "x${steps.look.outputs.password}" } | secret
-      secrets: { A: "${steps.look.stdout}" } | secret
-      env: { A: "${steps.look.outputs.precent}" } | "percent"
-      env: { A: "${steps.look.outputs.percent + params.dir}" } | int
-      """)
+          secrets: { A: "${steps.look.outputs.password}" } |
+          env: { A: "${steps.look.outputs.percent + size(steps.look.outputs.names)}" } |
+          env: { A: "${steps.look.outputs.note.orValue(params.dir)}" } |
+          env: { A: "${steps.look.outputs.password}" } | takes no secret
+          env: { A: "x${steps.look.outputs.password}" } | secret
+          secrets: { A: "${steps.look.stdout}" } | secret
+          env: { A: "${steps.look.outputs.precent}" } | "percent"
+          env: { A: "${steps.look.outputs.percent + params.dir}" } | int
+          """)
   void declaredOutputsHaveTypes(String use, @Nullable String error) {
     FilesChecker.Checked checked =
         check(
@@ -267,10 +266,10 @@ class ScriptStepsTest {
       delimiter = '|',
       textBlock =
           """
-      kubernetes.exec | command: a, again: never, namespace: a, pod: a | exitCode == 0 | uid
-      kubernetes.run-job | image: a, namespace: a, args: [a] | succeeded | job
-      aws.ssm.run-command | document: A, instanceIds: [i-1] | ok | commandId
-      """)
+          kubernetes.exec | command: a, again: never, namespace: a, pod: a | exitCode == 0 | uid
+          kubernetes.run-job | image: a, namespace: a, args: [a] | succeeded | job
+          aws.ssm.run-command | document: A, instanceIds: [i-1] | ok | commandId
+          """)
   void aCheckedCommandIsVerified(String action, String with, String outcome, String other) {
     String command = CHANGE + "    action: %s\n    with: { %s }\n".formatted(action, with);
     String then = "  - message: It failed.\n    assert: ";

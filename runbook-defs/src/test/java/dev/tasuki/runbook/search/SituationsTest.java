@@ -141,12 +141,11 @@ final class SituationsTest {
   @Test
   void aCategoryHasOneNameAndTheNameOfItsFolderIsAnAlias() {
     assertThat(SHIPPED)
-        .allSatisfy(
-            runbook ->
-                assertThat(
-                        ShippedFiles.category(
-                            ShippedFiles.folders().getOrDefault(runbook.definition().id(), "")))
-                    .isEqualTo(runbook.definition().category()));
+        .allSatisfy(runbook ->
+            assertThat(
+                    ShippedFiles.category(
+                        ShippedFiles.folders().getOrDefault(runbook.definition().id(), "")))
+                .isEqualTo(runbook.definition().category()));
     assertThat(ids(SEARCH.rank(List.of(), "nodes", "")))
         .contains("node-replace", "node-load-relieve")
         .isEqualTo(ids(SEARCH.rank(List.of(), "node", "")));

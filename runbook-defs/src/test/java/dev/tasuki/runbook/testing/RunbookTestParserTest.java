@@ -48,9 +48,8 @@ final class RunbookTestParserTest {
   Stream<DynamicTest> everyMistakeIsToldAsExpected() throws IOException {
     try (Stream<Path> folders = Files.list(INVALID)) {
       return folders.sorted().toList().stream()
-          .map(
-              folder ->
-                  DynamicTest.dynamicTest(folder.getFileName().toString(), () -> told(folder)));
+          .map(folder ->
+              DynamicTest.dynamicTest(folder.getFileName().toString(), () -> told(folder)));
     }
   }
 
@@ -95,22 +94,22 @@ final class RunbookTestParserTest {
     TestedRunbooks runbooks =
         only(
             """
-                    runbook: release
-                    title: Which release?
-                    category: deploy
-                    owner: "@sre"
-                    target: cluster
-                    parameters:
-                      release: { type: string }
-                      parts: { type: list, of: string }
-                    steps:
-                      - id: pod
-                        action: kubernetes.get
-                        with: { kind: Pod, namespace: shop, name: api }
-                      - id: pick
-                        ask: { text: Which?, who: ["@sre"], fields: { commit: { type: string } } }
-                      - finish: { outcome: done, message: "${steps.pod.nodeName} ${params.release} ${steps.pick.commit} ${size(params.parts)}" }
-                    """);
+            runbook: release
+            title: Which release?
+            category: deploy
+            owner: "@sre"
+            target: cluster
+            parameters:
+              release: { type: string }
+              parts: { type: list, of: string }
+            steps:
+              - id: pod
+                action: kubernetes.get
+                with: { kind: Pod, namespace: shop, name: api }
+              - id: pick
+                ask: { text: Which?, who: ["@sre"], fields: { commit: { type: string } } }
+              - finish: { outcome: done, message: "${steps.pod.nodeName} ${params.release} ${steps.pick.commit} ${size(params.parts)}" }
+            """);
     RunbookTest test =
         RunbookTestParser.parse(
                 new SourceText(
@@ -142,17 +141,17 @@ final class RunbookTestParserTest {
     TestedRunbooks runbooks =
         only(
             """
-                    runbook: reach
-                    title: Is it there?
-                    category: node
-                    owner: "@sre"
-                    target: cluster
-                    steps:
-                      - id: look
-                        action: tcp.probe
-                        with: { host: db, port: 1 }
-                      - finish: { outcome: done, message: "${steps.look.ok}" }
-                    """);
+            runbook: reach
+            title: Is it there?
+            category: node
+            owner: "@sre"
+            target: cluster
+            steps:
+              - id: look
+                action: tcp.probe
+                with: { host: db, port: 1 }
+              - finish: { outcome: done, message: "${steps.look.ok}" }
+            """);
     RunbookTest test =
         RunbookTestParser.parse(
                 new SourceText(
@@ -255,11 +254,10 @@ final class RunbookTestParserTest {
     assertThat(problems.sorted()).isEmpty();
     assertThat(cases)
         .hasSize(2)
-        .allSatisfy(
-            one -> {
-              assertThat(one.people()).hasSize(2);
-              assertThat(one.expect().failedRollbacks().value()).containsExactly("cordon");
-            });
+        .allSatisfy(one -> {
+          assertThat(one.people()).hasSize(2);
+          assertThat(one.expect().failedRollbacks().value()).containsExactly("cordon");
+        });
   }
 
   /** A mutation of a good file gives problems or a test, never an exception. */

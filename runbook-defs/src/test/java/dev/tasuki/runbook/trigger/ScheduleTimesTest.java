@@ -111,11 +111,8 @@ class ScheduleTimesTest {
       ScheduleTimes times = new ScheduleTimes(cron, ZoneId.of("Europe/Berlin"));
       times
           .next(Instant.parse("2027-03-27T12:00:00Z"))
-          .ifPresent(
-              at ->
-                  assertThat(times.due(at, Duration.ofMinutes(1)))
-                      .as(line.toString())
-                      .contains(at));
+          .ifPresent(at ->
+              assertThat(times.due(at, Duration.ofMinutes(1))).as(line.toString()).contains(at));
     }
 
     assertThat(refused).isBetween(rounds / 10, rounds * 19 / 20);

@@ -54,18 +54,16 @@ final class AwsEvents {
         .label(metric + "namespace", "namespace")
         .label(metric + "name", "metric");
     post.labels()
-        .forEach(
-            (name, value) -> {
-              if (!List.of("alertname", "namespace", "metric", "account", "region")
-                  .contains(name)) {
-                post.put(
-                    (Character.isUpperCase(name.charAt(0))
-                            ? metric + "dimensions/"
-                            : "/detail/alarmTags/")
-                        + name.replace("/", "~1"),
-                    value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!List.of("alertname", "namespace", "metric", "account", "region").contains(name)) {
+            post.put(
+                (Character.isUpperCase(name.charAt(0))
+                        ? metric + "dimensions/"
+                        : "/detail/alarmTags/")
+                    + name.replace("/", "~1"),
+                value);
+          }
+        });
   }
 
   private static void finding(PostWriter post) {

@@ -74,11 +74,10 @@ public final class ClusterController implements AutoCloseable {
             .filter(entry -> !entry.getValue().isAfter(Instant.now()))
             .map(Map.Entry::getKey)
             .toList();
-    booted.forEach(
-        node -> {
-          booting.remove(node);
-          kubernetes.nodeReady(node, true);
-        });
+    booted.forEach(node -> {
+      booting.remove(node);
+      kubernetes.nodeReady(node, true);
+    });
   }
 
   /** Updates the nodes to match these instances. Returns whether any node changed. */
@@ -87,14 +86,13 @@ public final class ClusterController implements AutoCloseable {
         nodesByInstance.keySet().stream()
             .filter(id -> instances.stream().noneMatch(each -> each.id().equals(id)))
             .toList();
-    gone.forEach(
-        id -> {
-          String node = nodesByInstance.remove(id);
-          if (node != null) {
-            booting.remove(node);
-            kubernetes.removeNode(node);
-          }
-        });
+    gone.forEach(id -> {
+      String node = nodesByInstance.remove(id);
+      if (node != null) {
+        booting.remove(node);
+        kubernetes.removeNode(node);
+      }
+    });
     List<GroupInstance> more =
         instances.stream().filter(each -> !nodesByInstance.containsKey(each.id())).toList();
     more.forEach(each -> join(each, false));

@@ -192,12 +192,11 @@ public final class FakeAws implements AutoCloseable {
             Map.of("AutoScalingGroupNames", List.of(group)))
         .at("/AutoScalingGroups/0/Instances")
         .valueStream()
-        .map(
-            one ->
-                new GroupInstance(
-                    one.path("InstanceId").asText(),
-                    one.path("AvailabilityZone").asText(),
-                    one.path("LifecycleState").asText()))
+        .map(one ->
+            new GroupInstance(
+                one.path("InstanceId").asText(),
+                one.path("AvailabilityZone").asText(),
+                one.path("LifecycleState").asText()))
         .toList();
   }
 
@@ -289,9 +288,8 @@ public final class FakeAws implements AutoCloseable {
         change
             .propertyStream()
             .filter(member -> NAMING.matcher(member.getKey()).matches())
-            .map(
-                member ->
-                    member.getValue().isArray() ? member.getValue().path(0) : member.getValue())
+            .map(member ->
+                member.getValue().isArray() ? member.getValue().path(0) : member.getValue())
             .filter(JsonNode::isTextual)
             .map(JsonNode::asText)
             .findFirst()

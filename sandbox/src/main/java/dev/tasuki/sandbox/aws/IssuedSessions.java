@@ -53,10 +53,9 @@ final class IssuedSessions {
 
   List<String> secrets() {
     return byKey.values().stream()
-        .flatMap(
-            session ->
-                Stream.of("SecretAccessKey", "SessionToken")
-                    .map(name -> session.answer().path("Credentials").path(name).asText()))
+        .flatMap(session ->
+            Stream.of("SecretAccessKey", "SessionToken")
+                .map(name -> session.answer().path("Credentials").path(name).asText()))
         .toList();
   }
 

@@ -65,13 +65,12 @@ final class MotoClient implements AutoCloseable {
                 request.method(), HttpRequest.BodyPublishers.ofByteArray(request.body().bytes()));
     request
         .headers()
-        .forEach(
-            (name, value) -> {
-              if (!OF_ONE_CONNECTION.matcher(name).matches()
-                  && !name.equalsIgnoreCase("content-length")) {
-                onward.header(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!OF_ONE_CONNECTION.matcher(name).matches()
+              && !name.equalsIgnoreCase("content-length")) {
+            onward.header(name, value);
+          }
+        });
     Response answer = send(onward.setHeader("x-moto-account-id", call.account()).build());
     return isGap(answer)
         ? call.notPlayed(

@@ -43,10 +43,9 @@ public record ApiAccess(String url, String certificateAuthority, String token) {
       String what,
       BiFunction<String, ApiAccess, Map<String, Object>> value) {
     return contexts.entrySet().stream()
-        .<Map<String, Object>>map(
-            one ->
-                new TreeMap<>(
-                    Map.of("name", one.getKey(), what, value.apply(one.getKey(), one.getValue()))))
+        .<Map<String, Object>>map(one ->
+            new TreeMap<>(
+                Map.of("name", one.getKey(), what, value.apply(one.getKey(), one.getValue()))))
         .toList();
   }
 

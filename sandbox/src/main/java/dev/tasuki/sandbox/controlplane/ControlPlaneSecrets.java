@@ -61,10 +61,9 @@ final class ControlPlaneSecrets {
     secret(
         credentials.tokenFile(),
         List.of(User.values()).stream()
-            .map(
-                user ->
-                    "%s,%s,%s,system:masters"
-                        .formatted(credentials.token(user), user.word(), user.word()))
+            .map(user ->
+                "%s,%s,%s,system:masters"
+                    .formatted(credentials.token(user), user.word(), user.word()))
             .collect(Collectors.joining("\n", "", "\n")));
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");

@@ -23,12 +23,11 @@ final class PatchedFields {
   private static void collect(JsonNode node, String path, SortedMap<String, String> leaves) {
     if (node.isObject()) {
       node.properties()
-          .forEach(
-              field ->
-                  collect(
-                      field.getValue(),
-                      path.isEmpty() ? field.getKey() : path + "/" + field.getKey(),
-                      leaves));
+          .forEach(field ->
+              collect(
+                  field.getValue(),
+                  path.isEmpty() ? field.getKey() : path + "/" + field.getKey(),
+                  leaves));
     } else {
       leaves.put(path, node.toString());
     }

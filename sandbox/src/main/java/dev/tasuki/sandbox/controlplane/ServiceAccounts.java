@@ -87,21 +87,19 @@ final class ServiceAccounts {
   /** A rule for each verb. */
   private static List<Permission.Rbac> verbs(List<Permission.Rbac> rules) {
     return rules.stream()
-        .flatMap(
-            rule ->
-                rule.verbs().stream()
-                    .map(verb -> new Permission.Rbac(rule.group(), rule.resource(), List.of(verb))))
+        .flatMap(rule ->
+            rule.verbs().stream()
+                .map(verb -> new Permission.Rbac(rule.group(), rule.resource(), List.of(verb))))
         .toList();
   }
 
   private boolean may(String user, Permission.Rbac permission) {
     return permission.verbs().stream()
-        .allMatch(
-            verb ->
-                api.create(
-                        "/apis/authorization.k8s.io/v1/subjectaccessreviews",
-                        ControlPlaneObjects.accessReview(user, permission, verb))
-                    .at("/status/allowed")
-                    .asBoolean());
+        .allMatch(verb ->
+            api.create(
+                    "/apis/authorization.k8s.io/v1/subjectaccessreviews",
+                    ControlPlaneObjects.accessReview(user, permission, verb))
+                .at("/status/allowed")
+                .asBoolean());
   }
 }

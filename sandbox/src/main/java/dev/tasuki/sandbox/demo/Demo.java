@@ -204,15 +204,14 @@ final class Demo {
     Stream.concat(
             sandbox.kubernetes().effects().counts().entrySet().stream(),
             sandbox.aws().effects().counts().entrySet().stream())
-        .forEach(
-            entry ->
-                screen.line(
-                    "  %d × %s %s %s"
-                        .formatted(
-                            entry.getValue(),
-                            entry.getKey().verb(),
-                            entry.getKey().resource(),
-                            entry.getKey().name())));
+        .forEach(entry ->
+            screen.line(
+                "  %d × %s %s %s"
+                    .formatted(
+                        entry.getValue(),
+                        entry.getKey().verb(),
+                        entry.getKey().resource(),
+                        entry.getKey().name())));
     screen.line("");
     List<Evidence.Check> checks = evidence.checks(sandbox, end, workerKilled);
     checks.forEach(check -> screen.check(check.holds(), check.key(), check.found()));

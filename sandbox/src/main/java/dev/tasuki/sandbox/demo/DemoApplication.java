@@ -329,14 +329,13 @@ public final class DemoApplication {
         .addShutdownHook(
             Thread.ofPlatform()
                 .name("stopped")
-                .unstarted(
-                    () -> {
-                      if (!finished) {
-                        screen.area().ifPresent(LiveArea::freeze);
-                        screen.line("");
-                        screen.line(Text.of("demo.stopped").in(language));
-                      }
-                    }));
+                .unstarted(() -> {
+                  if (!finished) {
+                    screen.area().ifPresent(LiveArea::freeze);
+                    screen.line("");
+                    screen.line(Text.of("demo.stopped").in(language));
+                  }
+                }));
   }
 
   private SandboxOptions options(Path state) {
@@ -364,14 +363,13 @@ public final class DemoApplication {
             .in(language));
     sandbox
         .kubectl()
-        .ifPresent(
-            kubectl ->
-                screen.line(
-                    Text.of(
-                            "demo.kubectl",
-                            kubectl.kubeconfig(),
-                            kubectl.command(environment.getOrDefault("PATH", "")))
-                        .in(language)));
+        .ifPresent(kubectl ->
+            screen.line(
+                Text.of(
+                        "demo.kubectl",
+                        kubectl.kubeconfig(),
+                        kubectl.command(environment.getOrDefault("PATH", "")))
+                    .in(language)));
     screen.line("");
   }
 

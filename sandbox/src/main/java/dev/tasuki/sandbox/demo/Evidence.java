@@ -36,12 +36,9 @@ record Evidence(String node, String instance, SortedSet<String> pods, boolean di
     sandbox.kubernetes().pods().stream()
         .filter(pod -> pod.at("/spec/nodeName").asText().equals(node))
         .filter(pod -> !pod.at("/metadata/ownerReferences/0/kind").asText().equals("DaemonSet"))
-        .forEach(
-            pod ->
-                pods.add(
-                    pod.at("/metadata/namespace").asText()
-                        + "/"
-                        + pod.at("/metadata/name").asText()));
+        .forEach(pod ->
+            pods.add(
+                pod.at("/metadata/namespace").asText() + "/" + pod.at("/metadata/name").asText()));
     return new Evidence(
         node, provider.substring(provider.lastIndexOf('/') + 1), pods, outage.needsDiagnosis());
   }
@@ -119,9 +116,8 @@ record Evidence(String node, String instance, SortedSet<String> pods, boolean di
     return object
         .at("/status/conditions")
         .valueStream()
-        .anyMatch(
-            each ->
-                each.path("type").asText().equals("Ready")
-                    && each.path("status").asText().equals("True"));
+        .anyMatch(each ->
+            each.path("type").asText().equals("Ready")
+                && each.path("status").asText().equals("True"));
   }
 }

@@ -124,22 +124,18 @@ final class OwnSettings {
     ObjectNode all =
         (ObjectNode)
             text.flatMap(it -> YamlReader.read(it, problems))
-                .filter(
-                    root ->
-                        MappingReader.of(root, Text.literal("tasuki.yml"), problems).isPresent())
-                .filter(
-                    _ ->
-                        problems.sorted().stream()
-                            .noneMatch(one -> one.severity() == Severity.ERROR))
+                .filter(root ->
+                    MappingReader.of(root, Text.literal("tasuki.yml"), problems).isPresent())
+                .filter(_ ->
+                    problems.sorted().stream().noneMatch(one -> one.severity() == Severity.ERROR))
                 .map(ScenarioFiles::tree)
-                .orElseThrow(
-                    () ->
-                        new RunbookException(
-                            RunbookError.CONFIGURATION_INVALID,
-                            Text.literal(
-                                "\n"
-                                    + new Loaded(Optional.empty(), problems.sorted(), text)
-                                        .text(language))));
+                .orElseThrow(() ->
+                    new RunbookException(
+                        RunbookError.CONFIGURATION_INVALID,
+                        Text.literal(
+                            "\n"
+                                + new Loaded(Optional.empty(), problems.sorted(), text)
+                                    .text(language))));
     List<String> ignored =
         all.propertyStream().map(Map.Entry::getKey).filter(key -> !TAKEN.contains(key)).toList();
     all.path("systems").forEach(this::resolvePaths);

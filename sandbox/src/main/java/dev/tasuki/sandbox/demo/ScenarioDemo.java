@@ -64,12 +64,11 @@ final class ScenarioDemo implements ScenarioAudience {
     screen.show(
         display,
         page.view(),
-        keyboard.map(
-            _ ->
-                Text.of(
-                    "demo.answer.gates",
-                    sandbox.slack().url(),
-                    Demo.command(sandbox, "approve", shown))));
+        keyboard.map(_ ->
+            Text.of(
+                "demo.answer.gates",
+                sandbox.slack().url(),
+                Demo.command(sandbox, "approve", shown))));
   }
 
   @Override

@@ -34,10 +34,8 @@ final class Timings {
   /** One aligned line for each part. */
   String text() {
     StringBuilder text = new StringBuilder();
-    parts.forEach(
-        (part, took) ->
-            text.append(
-                String.format(Locale.ROOT, "  %7.1f s  %s%n", took.toMillis() / 1000.0, part)));
+    parts.forEach((part, took) ->
+        text.append(String.format(Locale.ROOT, "  %7.1f s  %s%n", took.toMillis() / 1000.0, part)));
     return text.toString();
   }
 }

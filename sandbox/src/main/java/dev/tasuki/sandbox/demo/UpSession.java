@@ -128,10 +128,9 @@ final class UpSession {
     List<String> parameters = new ArrayList<>();
     failure
         .parameters()
-        .forEach(
-            (name, value) ->
-                parameters.add(
-                    "-p " + StartCommandLine.quoted(name + "=" + StartCommandLine.typed(value))));
+        .forEach((name, value) ->
+            parameters.add(
+                "-p " + StartCommandLine.quoted(name + "=" + StartCommandLine.typed(value))));
     if (failure.runs().isEmpty()) {
       parameters.add("--mode diagnose --watch");
       lines.add(

@@ -69,41 +69,38 @@ public final class CommitStore {
 
   /** The content of each file of a commit, by its path. */
   public SortedMap<String, String> files(String commit) {
-    return unchecked(
-        () -> {
-          SortedMap<String, String> files = new TreeMap<>();
-          try (TreeWalk walk = new TreeWalk(git)) {
-            walk.addTree(parse(commit).getTree());
-            walk.setRecursive(true);
-            while (walk.next()) {
-              files.put(
-                  walk.getPathString(),
-                  new String(git.open(walk.getObjectId(0)).getBytes(), UTF_8));
-            }
-          }
-          return files;
-        });
+    return unchecked(() -> {
+      SortedMap<String, String> files = new TreeMap<>();
+      try (TreeWalk walk = new TreeWalk(git)) {
+        walk.addTree(parse(commit).getTree());
+        walk.setRecursive(true);
+        while (walk.next()) {
+          files.put(
+              walk.getPathString(), new String(git.open(walk.getObjectId(0)).getBytes(), UTF_8));
+        }
+      }
+      return files;
+    });
   }
 
   /** This commit and all that it descends from, newest first. */
   public List<Commit> history(String commit) {
-    return unchecked(
-        () -> {
-          List<Commit> history = new ArrayList<>();
-          try (RevWalk walk = new RevWalk(git)) {
-            walk.sort(org.eclipse.jgit.revwalk.RevSort.TOPO);
-            walk.markStart(walk.parseCommit(ObjectId.fromString(commit)));
-            for (RevCommit each : walk) {
-              history.add(
-                  new Commit(
-                      each.name(),
-                      each.getAuthorIdent().getName(),
-                      each.getFullMessage(),
-                      Stream.of(each.getParents()).map(RevCommit::name).toList()));
-            }
-          }
-          return history;
-        });
+    return unchecked(() -> {
+      List<Commit> history = new ArrayList<>();
+      try (RevWalk walk = new RevWalk(git)) {
+        walk.sort(org.eclipse.jgit.revwalk.RevSort.TOPO);
+        walk.markStart(walk.parseCommit(ObjectId.fromString(commit)));
+        for (RevCommit each : walk) {
+          history.add(
+              new Commit(
+                  each.name(),
+                  each.getAuthorIdent().getName(),
+                  each.getFullMessage(),
+                  Stream.of(each.getParents()).map(RevCommit::name).toList()));
+        }
+      }
+      return history;
+    });
   }
 
   boolean descends(String commit, String ancestor) {
@@ -150,24 +147,23 @@ public final class CommitStore {
   /** Stores a commit that has these files and no others. */
   String write(Map<String, String> files, List<String> parents, String author, String message) {
     ObjectId tree =
-        unchecked(
-            () -> {
-              try (ObjectInserter inserter = git.newObjectInserter()) {
-                DirCache index = DirCache.newInCore();
-                DirCacheBuilder builder = index.builder();
-                for (Map.Entry<String, String> file : files.entrySet()) {
-                  DirCacheEntry entry = new DirCacheEntry(file.getKey());
-                  entry.setFileMode(FileMode.REGULAR_FILE);
-                  entry.setObjectId(
-                      inserter.insert(Constants.OBJ_BLOB, file.getValue().getBytes(UTF_8)));
-                  builder.add(entry);
-                }
-                builder.finish();
-                ObjectId written = index.writeTree(inserter);
-                inserter.flush();
-                return written;
-              }
-            });
+        unchecked(() -> {
+          try (ObjectInserter inserter = git.newObjectInserter()) {
+            DirCache index = DirCache.newInCore();
+            DirCacheBuilder builder = index.builder();
+            for (Map.Entry<String, String> file : files.entrySet()) {
+              DirCacheEntry entry = new DirCacheEntry(file.getKey());
+              entry.setFileMode(FileMode.REGULAR_FILE);
+              entry.setObjectId(
+                  inserter.insert(Constants.OBJ_BLOB, file.getValue().getBytes(UTF_8)));
+              builder.add(entry);
+            }
+            builder.finish();
+            ObjectId written = index.writeTree(inserter);
+            inserter.flush();
+            return written;
+          }
+        });
     return write(tree, parents, author, message);
   }
 
@@ -184,14 +180,13 @@ public final class CommitStore {
     commit.setAuthor(person);
     commit.setCommitter(person);
     commit.setMessage(message);
-    return unchecked(
-        () -> {
-          try (ObjectInserter inserter = git.newObjectInserter()) {
-            ObjectId id = inserter.insert(commit);
-            inserter.flush();
-            return id.name();
-          }
-        });
+    return unchecked(() -> {
+      try (ObjectInserter inserter = git.newObjectInserter()) {
+        ObjectId id = inserter.insert(commit);
+        inserter.flush();
+        return id.name();
+      }
+    });
   }
 
   /** The tree that has the changes of both commits; empty if they conflict. */

@@ -91,11 +91,10 @@ final class HostedGit {
     receive.setCheckReceivedObjects(true);
     receive.setPreReceiveHook(
         (_, commands) -> commands.forEach(command -> judge(receive, command)));
-    receive.setPostReceiveHook(
-        (_, commands) -> {
-          commands.forEach(this::record);
-          project.followBranches();
-        });
+    receive.setPostReceiveHook((_, commands) -> {
+      commands.forEach(this::record);
+      project.followBranches();
+    });
     return receive;
   }
 

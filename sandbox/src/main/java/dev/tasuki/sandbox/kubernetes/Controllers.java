@@ -191,12 +191,11 @@ final class Controllers {
     for (ObjectNode pod : store.all(Resource.PODS, it -> !it.path("spec").has("nodeName"))) {
       if (!Fields.terminating(pod)) {
         emptiestNode()
-            .ifPresent(
-                node -> {
-                  pod.withObject("/spec").put("nodeName", node);
-                  due.put(Fields.uid(pod), store.now().plus(start));
-                  store.put(Resource.PODS, pod);
-                });
+            .ifPresent(node -> {
+              pod.withObject("/spec").put("nodeName", node);
+              due.put(Fields.uid(pod), store.now().plus(start));
+              store.put(Resource.PODS, pod);
+            });
       }
     }
   }

@@ -120,12 +120,11 @@ public final class FakeKubernetes implements KubernetesCluster {
 
   @Override
   public void budgetKeeps(String namespace, String name, int minAvailable) {
-    locked(
-        () -> {
-          ObjectNode budget = store.find(Resource.BUDGETS, namespace + "/" + name).orElseThrow();
-          budget.withObject("/spec").put("minAvailable", minAvailable);
-          store.put(Resource.BUDGETS, budget);
-        });
+    locked(() -> {
+      ObjectNode budget = store.find(Resource.BUDGETS, namespace + "/" + name).orElseThrow();
+      budget.withObject("/spec").put("minAvailable", minAvailable);
+      store.put(Resource.BUDGETS, budget);
+    });
   }
 
   @Override
@@ -135,11 +134,10 @@ public final class FakeKubernetes implements KubernetesCluster {
 
   /** Makes a node NotReady, and marks its pods as not Ready, as the node controller then does. */
   public void failNodeAndItsPods(String name) {
-    locked(
-        () -> {
-          nodeReady(name, false);
-          controllers.markPodsNotReady(name);
-        });
+    locked(() -> {
+      nodeReady(name, false);
+      controllers.markPodsNotReady(name);
+    });
   }
 
   @Override
@@ -175,23 +173,23 @@ public final class FakeKubernetes implements KubernetesCluster {
   @Override
   public String kubeconfig(String context) {
     return """
-        apiVersion: v1
-        kind: Config
-        clusters:
-        - name: "%1$s"
-          cluster: { server: "%2$s" }
-        users:
-        - name: tasuki-reads
-          user: { token: fake-reads }
-        - name: tasuki-changes
-          user: { token: fake-changes }
-        contexts:
-        - name: "%1$s"
-          context: { cluster: "%1$s", user: tasuki-reads }
-        - name: "%1$s-changes"
-          context: { cluster: "%1$s", user: tasuki-changes }
-        current-context: "%1$s"
-        """
+    apiVersion: v1
+    kind: Config
+    clusters:
+    - name: "%1$s"
+      cluster: { server: "%2$s" }
+    users:
+    - name: tasuki-reads
+      user: { token: fake-reads }
+    - name: tasuki-changes
+      user: { token: fake-changes }
+    contexts:
+    - name: "%1$s"
+      context: { cluster: "%1$s", user: tasuki-reads }
+    - name: "%1$s-changes"
+      context: { cluster: "%1$s", user: tasuki-changes }
+    current-context: "%1$s"
+    """
         .formatted(context, url());
   }
 
@@ -203,33 +201,31 @@ public final class FakeKubernetes implements KubernetesCluster {
   }
 
   private void changeNode(String name, Consumer<ObjectNode> change) {
-    locked(
-        () -> {
-          ObjectNode node = store.find(Resource.NODES, name).orElseThrow();
-          change.accept(node);
-          store.put(Resource.NODES, node);
-        });
+    locked(() -> {
+      ObjectNode node = store.find(Resource.NODES, name).orElseThrow();
+      change.accept(node);
+      store.put(Resource.NODES, node);
+    });
   }
 
   private void add(Resource resource, ObjectNode object) {
-    locked(
-        () -> {
-          String namespace = object.at("/metadata/namespace").asText();
-          if (!namespace.isEmpty() && store.find(Resource.NAMESPACES, namespace).isEmpty()) {
-            store.create(
-                Resource.NAMESPACES,
-                Json.mapper()
-                    .valueToTree(
-                        Manifests.named(
-                            "v1",
-                            "Namespace",
-                            namespace,
-                            Map.of("status", Map.of("phase", "Active")))));
-          }
-          ObjectNode stored = store.create(resource, object);
-          controllers.tick();
-          return stored;
-        });
+    locked(() -> {
+      String namespace = object.at("/metadata/namespace").asText();
+      if (!namespace.isEmpty() && store.find(Resource.NAMESPACES, namespace).isEmpty()) {
+        store.create(
+            Resource.NAMESPACES,
+            Json.mapper()
+                .valueToTree(
+                    Manifests.named(
+                        "v1",
+                        "Namespace",
+                        namespace,
+                        Map.of("status", Map.of("phase", "Active")))));
+      }
+      ObjectNode stored = store.create(resource, object);
+      controllers.tick();
+      return stored;
+    });
   }
 
   private Optional<LoopbackHttp.Response> answer(LoopbackHttp.Request request)

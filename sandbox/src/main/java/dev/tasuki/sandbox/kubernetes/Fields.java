@@ -36,10 +36,8 @@ final class Fields {
     return object
         .at("/status/conditions")
         .valueStream()
-        .anyMatch(
-            each ->
-                each.path("type").asText().equals(type)
-                    && each.path("status").asText().equals("True"));
+        .anyMatch(each ->
+            each.path("type").asText().equals(type) && each.path("status").asText().equals("True"));
   }
 
   static boolean finished(JsonNode pod) {

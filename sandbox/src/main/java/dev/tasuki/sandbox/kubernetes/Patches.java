@@ -56,9 +56,8 @@ final class Patches {
     List<String> lines =
         JsonDiff.asJson(before, after)
             .valueStream()
-            .filter(
-                op ->
-                    NO_CHANGE_OF_SUBSTANCE.stream().noneMatch(op.path("path").asText()::startsWith))
+            .filter(op ->
+                NO_CHANGE_OF_SUBSTANCE.stream().noneMatch(op.path("path").asText()::startsWith))
             .map(op -> op.path("path").asText().substring(1) + "=" + value(op))
             .sorted()
             .toList();
@@ -94,26 +93,25 @@ final class Patches {
   private static void merge(ObjectNode into, ObjectNode patch, boolean strategic) {
     patch
         .properties()
-        .forEach(
-            field -> {
-              JsonNode value = field.getValue();
-              if (value.isNull()) {
-                into.remove(field.getKey());
-              } else if (value instanceof ObjectNode object) {
-                ObjectNode inner =
-                    into.get(field.getKey()) instanceof ObjectNode present
-                        ? present
-                        : into.putObject(field.getKey());
-                merge(inner, object, strategic);
-              } else if (strategic
-                  && value instanceof ArrayNode items
-                  && into.get(field.getKey()) instanceof ArrayNode present
-                  && !mergeKey(field.getKey()).isEmpty()) {
-                mergeList(present, items, mergeKey(field.getKey()));
-              } else if (!field.getKey().startsWith("$")) {
-                into.set(field.getKey(), value.deepCopy());
-              }
-            });
+        .forEach(field -> {
+          JsonNode value = field.getValue();
+          if (value.isNull()) {
+            into.remove(field.getKey());
+          } else if (value instanceof ObjectNode object) {
+            ObjectNode inner =
+                into.get(field.getKey()) instanceof ObjectNode present
+                    ? present
+                    : into.putObject(field.getKey());
+            merge(inner, object, strategic);
+          } else if (strategic
+              && value instanceof ArrayNode items
+              && into.get(field.getKey()) instanceof ArrayNode present
+              && !mergeKey(field.getKey()).isEmpty()) {
+            mergeList(present, items, mergeKey(field.getKey()));
+          } else if (!field.getKey().startsWith("$")) {
+            into.set(field.getKey(), value.deepCopy());
+          }
+        });
   }
 
   /**

@@ -21,15 +21,14 @@ public final class KwokTemplates {
   /** Replaces each {@code RECORDED NAME}, which may end with {@code after N restarts}. */
   public static String fill(String stages) {
     return LINE.matcher(stages)
-        .replaceAll(
-            line -> {
-              RecordedStatus status = RecordedStatus.named(line.group(1));
-              if (line.group(2) != null) {
-                status = status.restarts(Integer.parseInt(line.group(2)));
-              }
-              return Matcher.quoteReplacement(
-                  line.group(1).startsWith("pod/") ? pod(status) : node(status));
-            });
+        .replaceAll(line -> {
+          RecordedStatus status = RecordedStatus.named(line.group(1));
+          if (line.group(2) != null) {
+            status = status.restarts(Integer.parseInt(line.group(2)));
+          }
+          return Matcher.quoteReplacement(
+              line.group(1).startsWith("pod/") ? pod(status) : node(status));
+        });
   }
 
   /** Addresses and sizes are those that kwok has for the node. */

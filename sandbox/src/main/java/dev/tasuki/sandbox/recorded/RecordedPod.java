@@ -79,9 +79,8 @@ record RecordedPod(JsonNode pod, Instant now) {
 
   private ArrayNode each(JsonNode containers, JsonNode first, JsonNode others) {
     ArrayNode statuses = ((ObjectNode) first).arrayNode();
-    containers.forEach(
-        container ->
-            statuses.add(named((ObjectNode) (statuses.isEmpty() ? first : others), container)));
+    containers.forEach(container ->
+        statuses.add(named((ObjectNode) (statuses.isEmpty() ? first : others), container)));
     return statuses;
   }
 

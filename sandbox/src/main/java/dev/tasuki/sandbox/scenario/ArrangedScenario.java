@@ -54,14 +54,13 @@ final class ArrangedScenario {
     }
     scenario
         .kinds()
-        .forEach(
-            kind ->
-                editor()
-                    .define(
-                        kind.apiVersion(),
-                        kind.kind(),
-                        kind.scope().orElse("Namespaced"),
-                        kind.status()));
+        .forEach(kind ->
+            editor()
+                .define(
+                    kind.apiVersion(),
+                    kind.kind(),
+                    kind.scope().orElse("Namespaced"),
+                    kind.status()));
     scenario.arrange().forEach(step -> arrange(step, values));
     control();
   }
@@ -72,9 +71,8 @@ final class ArrangedScenario {
     alert
         .filter(written -> written.path("source").asText("alertmanager").equals("alertmanager"))
         .map(written -> written.withObject("/labels"))
-        .ifPresent(
-            labels ->
-                labels.putIfAbsent("cluster", TextNode.valueOf(values.sandbox().clusterName())));
+        .ifPresent(labels ->
+            labels.putIfAbsent("cluster", TextNode.valueOf(values.sandbox().clusterName())));
     return alert;
   }
 
@@ -103,14 +101,13 @@ final class ArrangedScenario {
           String path = editor().pathOf(list, item);
           controller
               .status()
-              .ifPresent(
-                  status ->
-                      editor()
-                          .patchStatus(
-                              path,
-                              status.isTextual()
-                                  ? recorded(status, controller).patchOf(item)
-                                  : seen.fill(status)));
+              .ifPresent(status ->
+                  editor()
+                      .patchStatus(
+                          path,
+                          status.isTextual()
+                              ? recorded(status, controller).patchOf(item)
+                              : seen.fill(status)));
           controller.patch().ifPresent(patch -> editor().patch(path, seen.fill(patch)));
           controller.then().forEach(step -> arrange(step, seen));
         }
@@ -145,12 +142,11 @@ final class ArrangedScenario {
     step.apply().ifPresent(object -> editor().apply(withRecordedStatus(seen.fill(object))));
     step.patch()
         .map(seen::text)
-        .ifPresent(
-            path -> {
-              if (!editor().patch(path, withRecordedStatus(path, seen.fill(with)))) {
-                throw new IllegalStateException("nothing to patch at " + path);
-              }
-            });
+        .ifPresent(path -> {
+          if (!editor().patch(path, withRecordedStatus(path, seen.fill(with)))) {
+            throw new IllegalStateException("nothing to patch at " + path);
+          }
+        });
     step.delete().map(seen::text).ifPresent(path -> editor().delete(path));
     step.operation().ifPresent(operation -> seen.call(operation, with));
     step.await().ifPresent(this::await);

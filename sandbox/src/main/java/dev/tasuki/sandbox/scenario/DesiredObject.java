@@ -86,14 +86,13 @@ record DesiredObject(ObjectNode manifest, JsonNode live) {
    * Adds to a merge patch that the fields are removed which were there before and which it lacks.
    */
   static void removeWhatIsGone(ObjectNode change, JsonNode before) {
-    before.forEachEntry(
-        (key, value) -> {
-          if (!change.has(key)) {
-            change.putNull(key);
-          } else if (change.get(key) instanceof ObjectNode inner) {
-            removeWhatIsGone(inner, value);
-          }
-        });
+    before.forEachEntry((key, value) -> {
+      if (!change.has(key)) {
+        change.putNull(key);
+      } else if (change.get(key) instanceof ObjectNode inner) {
+        removeWhatIsGone(inner, value);
+      }
+    });
   }
 
   private static boolean has(JsonNode live, JsonNode wanted) {

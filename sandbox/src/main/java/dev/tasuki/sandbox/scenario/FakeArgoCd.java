@@ -61,9 +61,8 @@ final class FakeArgoCd {
   private List<JsonNode> applications() {
     return cluster.find(APPLICATIONS).stream()
         .flatMap(list -> list.path("items").valueStream())
-        .filter(
-            application ->
-                application.at("/spec/source/repoURL").asText().startsWith(git.site() + "/"))
+        .filter(application ->
+            application.at("/spec/source/repoURL").asText().startsWith(git.site() + "/"))
         .toList();
   }
 

@@ -33,10 +33,10 @@ public record NodeOutage(String node, RunbookTestAlert alert, boolean needsDiagn
   /** A diagnosis asks these two, which moto lacks. Neither knows of anything. */
   static final String QUIET_AWS =
       """
-    answers:
-      - { operation: "health:DescribeEvents", answer: { events: [] } }
-      - { operation: "cloudtrail:LookupEvents", answer: { Events: [] } }
-    """;
+      answers:
+        - { operation: "health:DescribeEvents", answer: { events: [] } }
+        - { operation: "cloudtrail:LookupEvents", answer: { Events: [] } }
+      """;
 
   /** Prepares a sandbox whose worker and starter have not started yet. */
   public static void configure(Sandbox sandbox) throws IOException {
@@ -89,17 +89,16 @@ public record NodeOutage(String node, RunbookTestAlert alert, boolean needsDiagn
     Instant now = Instant.now().truncatedTo(ChronoUnit.MINUTES);
     List<Map<String, Object>> points =
         IntStream.rangeClosed(1, 30)
-            .mapToObj(
-                ago ->
-                    Map.<String, Object>of(
-                        "MetricName",
-                        "CPUUtilization",
-                        "Dimensions",
-                        List.of(Map.of("Name", "InstanceId", "Value", instance)),
-                        "Timestamp",
-                        now.minus(ago, ChronoUnit.MINUTES).toString(),
-                        "Value",
-                        35))
+            .mapToObj(ago ->
+                Map.<String, Object>of(
+                    "MetricName",
+                    "CPUUtilization",
+                    "Dimensions",
+                    List.of(Map.of("Name", "InstanceId", "Value", instance)),
+                    "Timestamp",
+                    now.minus(ago, ChronoUnit.MINUTES).toString(),
+                    "Value",
+                    35))
             .toList();
     var _ =
         sandbox

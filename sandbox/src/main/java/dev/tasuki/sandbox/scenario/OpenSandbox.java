@@ -96,13 +96,8 @@ public final class OpenSandbox implements AutoCloseable {
     ObjectNode known = all.withObject("/people/groups");
     groups.stream()
         .filter(group -> !known.has(group))
-        .forEach(
-            group ->
-                known
-                    .putArray(group)
-                    .add(DemoPerson.HANAKO)
-                    .add(DemoPerson.TARO)
-                    .add(DemoPerson.JIRO));
+        .forEach(group ->
+            known.putArray(group).add(DemoPerson.HANAKO).add(DemoPerson.TARO).add(DemoPerson.JIRO));
     return all;
   }
 

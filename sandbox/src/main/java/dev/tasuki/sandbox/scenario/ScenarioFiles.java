@@ -122,9 +122,8 @@ public final class ScenarioFiles {
     return YamlReader.read(source, problems)
         .flatMap(node -> reader.apply(node, problems))
         .filter(_ -> !problems.hasErrors())
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    ProblemRenderer.text(problems.sorted(), new SourceTexts(List.of(source)))));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                ProblemRenderer.text(problems.sorted(), new SourceTexts(List.of(source)))));
   }
 }

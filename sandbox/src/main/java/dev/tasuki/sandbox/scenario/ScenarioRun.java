@@ -180,10 +180,9 @@ final class ScenarioRun {
     return diagnosis.results().proposals().stream()
         .filter(proposal -> proposal.runbook().equals(scenario.runbook()))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    scenario.runbook() + " is not proposed: " + diagnosis.progress().now()))
+        .orElseThrow(() ->
+            new IllegalStateException(
+                scenario.runbook() + " is not proposed: " + diagnosis.progress().now()))
         .parameters();
   }
 
@@ -324,9 +323,8 @@ final class ScenarioRun {
         .filter(request -> request.changed() && request.at().isAfter(began))
         .sorted(Comparator.comparing(ChangingRequest::at))
         .map(ChangingRequest::effect)
-        .filter(
-            effect ->
-                stopsAt(operation(effect)) || !ONLY_LOOKS.matcher(operation(effect)).matches())
+        .filter(effect ->
+            stopsAt(operation(effect)) || !ONLY_LOOKS.matcher(operation(effect)).matches())
         .toList();
   }
 

@@ -43,13 +43,12 @@ public final class ScenarioSandbox implements AutoCloseable {
   private final ScenarioServers servers;
   private final String usual;
   private final Supplier<List<String>> shippedGroups =
-      Suppliers.memoize(
-          () ->
-              shipped().stream()
-                  .flatMap(runbook -> GROUP.matcher(Json.write(runbook.pin())).results())
-                  .map(found -> found.group(1))
-                  .distinct()
-                  .toList());
+      Suppliers.memoize(() ->
+          shipped().stream()
+              .flatMap(runbook -> GROUP.matcher(Json.write(runbook.pin())).results())
+              .map(found -> found.group(1))
+              .distinct()
+              .toList());
   private UnaryOperator<ObjectNode> adjusted = UnaryOperator.identity();
   private Optional<? extends JsonNode> ofScenario = Optional.empty();
   private String running = "";
@@ -195,13 +194,12 @@ public final class ScenarioSandbox implements AutoCloseable {
     ObjectNode all = (ObjectNode) ScenarioFiles.tree("tasuki.yml", usual);
     all.remove("shipped");
     Stream.concat(Stream.of(DemoPerson.ON_CALL), shippedGroups.get().stream())
-        .forEach(
-            group ->
-                all.withObject("/people/groups")
-                    .putArray(group)
-                    .add(DemoPerson.HANAKO)
-                    .add(DemoPerson.TARO)
-                    .add(DemoPerson.JIRO));
+        .forEach(group ->
+            all.withObject("/people/groups")
+                .putArray(group)
+                .add(DemoPerson.HANAKO)
+                .add(DemoPerson.TARO)
+                .add(DemoPerson.JIRO));
     // Merges mappings, and appends to lists.
     var merging = Json.mapper().readerForUpdating(all);
     merging.readValue(ScenarioFiles.tree("tasuki.yml", ROLES + servers.configuration()));

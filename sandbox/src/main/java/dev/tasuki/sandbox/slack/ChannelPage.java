@@ -20,19 +20,19 @@ public final class ChannelPage {
           .append("</option>");
     }
     return """
-        <!doctype html><html lang="en"><head><meta charset="utf-8">
-        <meta name="viewport" content="width=device-width, initial-scale=1">
-        <title>Fake Slack</title><link rel="stylesheet" href="/page.css"></head><body>
-        <nav><h1>Fake Slack</h1><p>Buttons and commands send signed requests to the starter, \
-        as Slack does.</p><label>You are <select id="user">%s</select></label>
-        <label>Language <select id="locale"><option value="">–</option>
-        <option value="en-US">English</option><option value="ja-JP">日本語</option></select></label>
-        <div id="channels"></div></nav><main id="channel" aria-live="polite"></main>
-        <form id="command"><label for="text">/runbook</label>
-        <input id="text" autocomplete="off" placeholder="help"><button>Send</button></form>
-        <p id="trouble" role="alert"></p><div id="modal"></div>
-        <script src="/page.js"></script></body></html>
-        """
+    <!doctype html><html lang="en"><head><meta charset="utf-8">
+    <meta name="viewport" content="width=device-width, initial-scale=1">
+    <title>Fake Slack</title><link rel="stylesheet" href="/page.css"></head><body>
+    <nav><h1>Fake Slack</h1><p>Buttons and commands send signed requests to the starter, \
+    as Slack does.</p><label>You are <select id="user">%s</select></label>
+    <label>Language <select id="locale"><option value="">–</option>
+    <option value="en-US">English</option><option value="ja-JP">日本語</option></select></label>
+    <div id="channels"></div></nav><main id="channel" aria-live="polite"></main>
+    <form id="command"><label for="text">/runbook</label>
+    <input id="text" autocomplete="off" placeholder="help"><button>Send</button></form>
+    <p id="trouble" role="alert"></p><div id="modal"></div>
+    <script src="/page.js"></script></body></html>
+    """
         .formatted(options);
   }
 
@@ -43,11 +43,9 @@ public final class ChannelPage {
   /** With what the reader alone was told, in the order of time. */
   String channel(List<ChannelMessage> messages, List<EphemeralMessage> told) {
     SortedMap<String, String> all = new TreeMap<>();
-    messages.forEach(
-        message ->
-            all.put(
-                message.ts(),
-                article(message, message.thread().isPresent() ? "reply" : "message")));
+    messages.forEach(message ->
+        all.put(
+            message.ts(), article(message, message.thread().isPresent() ? "reply" : "message")));
     told.forEach(message -> all.put(message.ts(), article(message.asMessage(), "ephemeral")));
     return String.join("", all.values());
   }

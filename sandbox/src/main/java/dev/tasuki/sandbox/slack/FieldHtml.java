@@ -34,13 +34,12 @@ final class FieldHtml {
           element
               .path("options")
               .valueStream()
-              .map(
-                  option ->
-                      "<option value=\"%s\" %s>%s</option>"
-                          .formatted(
-                              at(option, "/value"),
-                              values.contains(option.path("value").asText()) ? "selected" : "",
-                              at(option, "/text/text")))
+              .map(option ->
+                  "<option value=\"%s\" %s>%s</option>"
+                      .formatted(
+                          at(option, "/value"),
+                          values.contains(option.path("value").asText()) ? "selected" : "",
+                          at(option, "/text/text")))
               .collect(Collectors.joining("", "<select><option></option>", "</select>"));
       case "external_select", "multi_external_select" ->
           "<span class=\"menu\"><input list=\"of-%s\" value=\"%s\" autocomplete=\"off\"></span><datalist id=\"of-%s\"></datalist>"
@@ -67,15 +66,14 @@ final class FieldHtml {
     return element
         .path("options")
         .valueStream()
-        .map(
-            option ->
-                "<label><input type=\"%s\" name=\"%s\" value=\"%s\" %s> %s</label>"
-                    .formatted(
-                        type,
-                        id,
-                        at(option, "/value"),
-                        values.contains(option.path("value").asText()) ? "checked" : "",
-                        at(option, "/text/text")))
+        .map(option ->
+            "<label><input type=\"%s\" name=\"%s\" value=\"%s\" %s> %s</label>"
+                .formatted(
+                    type,
+                    id,
+                    at(option, "/value"),
+                    values.contains(option.path("value").asText()) ? "checked" : "",
+                    at(option, "/text/text")))
         .collect(Collectors.joining());
   }
 

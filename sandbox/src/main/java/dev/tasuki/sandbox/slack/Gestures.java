@@ -93,10 +93,9 @@ public final class Gestures {
                 workspace.trigger(user())));
     JsonTrees.parseMap(answer.body())
         .filter(_ -> answer.status() == 200)
-        .ifPresent(
-            json ->
-                workspace.tell(
-                    user(), JsonTrees.text(json.get("text")), JsonTrees.list(json.get("blocks"))));
+        .ifPresent(json ->
+            workspace.tell(
+                user(), JsonTrees.text(json.get("text")), JsonTrees.list(json.get("blocks"))));
     return answer;
   }
 
@@ -183,10 +182,8 @@ public final class Gestures {
     Map<String, String> errors = new TreeMap<>();
     open.inputs().stream()
         .filter(input -> !input.path("optional").asBoolean() && open.values(input).isEmpty())
-        .forEach(
-            input ->
-                errors.put(
-                    input.path("block_id").asText(), "Please complete this required field."));
+        .forEach(input ->
+            errors.put(input.path("block_id").asText(), "Please complete this required field."));
     Answer answer =
         errors.isEmpty()
             ? interact("view_submission", Map.of("view", open.sent(true)))
@@ -233,17 +230,14 @@ public final class Gestures {
   private <T> T await(String text, Supplier<Optional<T>> look) {
     var _ = Await.until(PATIENCE, () -> look.get().isPresent());
     return look.get()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "%s never saw \"%s\"; was told %s, and sees %s"
-                        .formatted(
-                            user(),
-                            text,
-                            workspace.ephemerals(user()).stream()
-                                .map(EphemeralMessage::text)
-                                .toList(),
-                            workspace.view(user()))));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "%s never saw \"%s\"; was told %s, and sees %s"
+                    .formatted(
+                        user(),
+                        text,
+                        workspace.ephemerals(user()).stream().map(EphemeralMessage::text).toList(),
+                        workspace.view(user()))));
   }
 
   private OpenView window() {
@@ -302,11 +296,10 @@ public final class Gestures {
     slack
         .directory()
         .organization()
-        .map(
-            id ->
-                own.containsKey("command")
-                    ? Map.of("enterprise_id", id)
-                    : Map.of("enterprise", Map.of("id", id)))
+        .map(id ->
+            own.containsKey("command")
+                ? Map.of("enterprise_id", id)
+                : Map.of("enterprise", Map.of("id", id)))
         .ifPresent(payload::putAll);
     Answer answer = slack.deliver(payload, sender.signing());
     if (answer.status() != 200) {
@@ -318,14 +311,12 @@ public final class Gestures {
 
   private static JsonNode button(Object shown, String action, String value) {
     return Json.mapper().valueToTree(shown).findParents("action_id").stream()
-        .filter(
-            button ->
-                button.path("action_id").asText().equals(action)
-                    && button.path("value").asText().contains(value))
+        .filter(button ->
+            button.path("action_id").asText().equals(action)
+                && button.path("value").asText().contains(value))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException("there is no button \"" + action + "\" in " + shown));
+        .orElseThrow(() ->
+            new IllegalArgumentException("there is no button \"" + action + "\" in " + shown));
   }
 
   private String responseUrl() {

@@ -39,11 +39,10 @@ public record OpenView(
         Stream.of("initial_value", "initial_date_time", "initial_option", "initial_options")
             .filter(element::has)
             .map(element::path)
-            .flatMap(
-                one ->
-                    one.isValueNode()
-                        ? Stream.of(one.asText())
-                        : one.findValuesAsText("value").stream())
+            .flatMap(one ->
+                one.isValueNode()
+                    ? Stream.of(one.asText())
+                    : one.findValuesAsText("value").stream())
             .toList();
     return typed.getOrDefault(input.path("block_id").asText(), initial).stream()
         .filter(value -> !value.isEmpty())
@@ -72,11 +71,10 @@ public record OpenView(
     Map<String, Object> state = new TreeMap<>();
     inputs().stream()
         .filter(_ -> withState)
-        .forEach(
-            input ->
-                state.put(
-                    input.path("block_id").asText(),
-                    Map.of(input.at("/element/action_id").asText(), state(input))));
+        .forEach(input ->
+            state.put(
+                input.path("block_id").asText(),
+                Map.of(input.at("/element/action_id").asText(), state(input))));
     Map<String, Object> sent = new TreeMap<>(view);
     sent.putAll(
         Map.of("id", id, "hash", Integer.toString(revision), "state", Map.of("values", state)));

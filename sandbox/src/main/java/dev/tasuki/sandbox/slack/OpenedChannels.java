@@ -73,13 +73,12 @@ final class OpenedChannels {
               "channels",
               channels.values().stream()
                   .map(channel -> Map.copyOf(channel.json()))
-                  .filter(
-                      json ->
-                          in.getOrDefault("types", "public_channel")
-                              .contains(
-                                  Boolean.TRUE.equals(json.get("is_private"))
-                                      ? "private_channel"
-                                      : "public_channel"))
+                  .filter(json ->
+                      in.getOrDefault("types", "public_channel")
+                          .contains(
+                              Boolean.TRUE.equals(json.get("is_private"))
+                                  ? "private_channel"
+                                  : "public_channel"))
                   .toList());
       default -> throw new Refusal("unknown_method");
     };

@@ -17,20 +17,19 @@ public final class SlackDirectory {
   SlackDirectory(FakeSlack.Options options) {
     options
         .users()
-        .forEach(
-            user ->
-                users.put(
-                    user.id(),
-                    new TreeMap<>(
-                        Map.of(
-                            "id",
-                            user.id(),
-                            "team_id",
-                            options.team(),
-                            "name",
-                            user.name(),
-                            "deleted",
-                            false))));
+        .forEach(user ->
+            users.put(
+                user.id(),
+                new TreeMap<>(
+                    Map.of(
+                        "id",
+                        user.id(),
+                        "team_id",
+                        options.team(),
+                        "name",
+                        user.name(),
+                        "deleted",
+                        false))));
   }
 
   /** Sets a field of {@code users.info}, such as {@code locale} or {@code is_restricted}. */
@@ -73,10 +72,9 @@ public final class SlackDirectory {
 
   synchronized List<Map<String, Object>> groups(boolean withUsers) {
     return groups.entrySet().stream()
-        .map(
-            group ->
-                Map.<String, Object>of(
-                    "id", group.getKey(), "users", withUsers ? group.getValue() : List.of()))
+        .map(group ->
+            Map.<String, Object>of(
+                "id", group.getKey(), "users", withUsers ? group.getValue() : List.of()))
         .toList();
   }
 }

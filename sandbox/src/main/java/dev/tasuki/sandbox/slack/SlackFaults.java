@@ -90,11 +90,8 @@ public final class SlackFaults {
     }
     int perMinute = PER_MINUTE.getOrDefault(method, 100);
     return limited(method, 60_000L / perMinute, perMinute)
-        .or(
-            () ->
-                method.equals("chat.postMessage")
-                    ? limited(channel, 1_000, BURST)
-                    : Optional.empty());
+        .or(() ->
+            method.equals("chat.postMessage") ? limited(channel, 1_000, BURST) : Optional.empty());
   }
 
   private Optional<Fault> limited(String bucket, long eachMillis, int burst) {

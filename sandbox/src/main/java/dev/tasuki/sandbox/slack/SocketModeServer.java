@@ -37,9 +37,8 @@ public final class SocketModeServer {
   public void refresh() {
     List<WebSocket> old = List.copyOf(connections);
     connections.removeAll(old);
-    old.forEach(
-        socket ->
-            socket.send(Json.write(Map.of("type", "disconnect", "reason", "refresh_requested"))));
+    old.forEach(socket ->
+        socket.send(Json.write(Map.of("type", "disconnect", "reason", "refresh_requested"))));
   }
 
   /** From now on apps are told to connect at {@code wss://host:port}, which leads here. */
@@ -68,19 +67,18 @@ public final class SocketModeServer {
     connections.stream()
         .filter(WebSocket::isOpen)
         .findAny()
-        .ifPresent(
-            socket ->
-                socket.send(
-                    Json.write(
-                        Map.of(
-                            "envelope_id",
-                            id,
-                            "type",
-                            type,
-                            "payload",
-                            payload,
-                            "accepts_response_payload",
-                            true))));
+        .ifPresent(socket ->
+            socket.send(
+                Json.write(
+                    Map.of(
+                        "envelope_id",
+                        id,
+                        "type",
+                        type,
+                        "payload",
+                        payload,
+                        "accepts_response_payload",
+                        true))));
     try {
       return answer
           .completeOnTimeout(

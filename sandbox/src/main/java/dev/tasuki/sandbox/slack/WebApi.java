@@ -168,11 +168,10 @@ final class WebApi {
     String latest = in.getOrDefault("latest", "9999999999.999999");
     List<ChannelMessage> within =
         found.stream()
-            .filter(
-                m ->
-                    inclusive
-                        ? order(m.ts(), oldest) >= 0 && order(m.ts(), latest) <= 0
-                        : order(m.ts(), oldest) > 0 && order(m.ts(), latest) < 0)
+            .filter(m ->
+                inclusive
+                    ? order(m.ts(), oldest) >= 0 && order(m.ts(), latest) <= 0
+                    : order(m.ts(), oldest) > 0 && order(m.ts(), latest) < 0)
             .toList();
     int from = number(in, "cursor", 0);
     int size = Math.min(number(in, "limit", PAGE), 999);

@@ -47,9 +47,8 @@ final class FakeAlertmanager {
       return empty(200);
     }
     if (request.is("GET /api/v2/alerts")) {
-      alerts.forEach(
-          (labels, alert) ->
-              alert.putObject("status").put("state", silenced(labels) ? "suppressed" : "active"));
+      alerts.forEach((labels, alert) ->
+          alert.putObject("status").put("state", silenced(labels) ? "suppressed" : "active"));
       return json(
           200,
           alerts.values().stream()
@@ -93,14 +92,12 @@ final class FakeAlertmanager {
   private boolean silenced(JsonNode labels) {
     return silences.stream()
         .filter(FakeAlertmanager::lasts)
-        .anyMatch(
-            silence ->
-                silence
-                    .path("matchers")
-                    .valueStream()
-                    .allMatch(
-                        each ->
-                            labels.path(each.path("name").asText()).equals(each.path("value"))));
+        .anyMatch(silence ->
+            silence
+                .path("matchers")
+                .valueStream()
+                .allMatch(
+                    each -> labels.path(each.path("name").asText()).equals(each.path("value"))));
   }
 
   private static boolean lasts(JsonNode silence) {

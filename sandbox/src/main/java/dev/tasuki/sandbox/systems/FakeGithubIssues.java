@@ -52,10 +52,9 @@ final class FakeGithubIssues {
           issues.reversed().stream()
               .skip(labels.isEmpty() ? 0 : 1)
               .filter(issue -> issue.path("labels").findValuesAsText("name").containsAll(labels))
-              .filter(
-                  issue ->
-                      List.of("all", issue.path("state").asText())
-                          .contains(request.query("state", "open"))));
+              .filter(issue ->
+                  List.of("all", issue.path("state").asText())
+                      .contains(request.query("state", "open"))));
     }
     if (request.is("GET" + ISSUES + "/(\\d+)/comments")) {
       return page(request, request.numbered(comments).stream());

@@ -167,12 +167,10 @@ final class FakeJira {
             "issues",
             issues.reversed().stream()
                 .skip(1)
-                .filter(
-                    issue ->
-                        issue.fields().path("labels").valueStream().toList().containsAll(labels))
-                .filter(
-                    issue ->
-                        !rest.contains("Done") || !issue.fields().path("status").equals(status(2)))
+                .filter(issue ->
+                    issue.fields().path("labels").valueStream().toList().containsAll(labels))
+                .filter(issue ->
+                    !rest.contains("Done") || !issue.fields().path("status").equals(status(2)))
                 .limit(body.path("maxResults").asInt(50))
                 .map(Issue::shown)
                 .toList()));

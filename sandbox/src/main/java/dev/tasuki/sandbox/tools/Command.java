@@ -35,12 +35,11 @@ final class Command {
     try (var output = process.inputReader()) {
       output
           .lines()
-          .forEach(
-              line -> {
-                lines.accept(line);
-                end.append(line).append('\n');
-                end.delete(0, Math.max(0, end.length() - END));
-              });
+          .forEach(line -> {
+            lines.accept(line);
+            end.append(line).append('\n');
+            end.delete(0, Math.max(0, end.length() - END));
+          });
       if (process.waitFor() != 0) {
         throw Missing.because(Text.of("tools.failed", purpose, command.getFirst(), end));
       }

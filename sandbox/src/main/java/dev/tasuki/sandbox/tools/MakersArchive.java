@@ -90,10 +90,9 @@ record MakersArchive(URI url, String sha256, String member) {
     String member = tool.equals(RenderTool.HELM) ? system + "-" + processor + "/helm" : tool.name();
     return Optional.ofNullable(
             SHA256.get(String.join("-", tool.name(), version, system, processor)))
-        .map(
-            sha256 ->
-                new MakersArchive(
-                    URI.create(url.formatted(version, system, processor)), sha256, member));
+        .map(sha256 ->
+            new MakersArchive(
+                URI.create(url.formatted(version, system, processor)), sha256, member));
   }
 
   /** Downloads it, checks it, and writes the program to a file. */

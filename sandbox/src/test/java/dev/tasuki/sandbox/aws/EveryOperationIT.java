@@ -72,13 +72,12 @@ final class EveryOperationIT {
   /** Each request is of another account, so that none waits for its turn. */
   @AutoClose
   private static final SdkCalls CALLS =
-      new SdkCalls(
-          (_, _, _, _) ->
-              new AwsGrant(
-                  "a" + WALKED.incrementAndGet(),
-                  "us-east-1",
-                  Optional.of(URI.create(AWS.url())),
-                  AwsBasicCredentials.create("AKIATEST", "secret")));
+      new SdkCalls((_, _, _, _) ->
+          new AwsGrant(
+              "a" + WALKED.incrementAndGet(),
+              "us-east-1",
+              Optional.of(URI.create(AWS.url())),
+              AwsBasicCredentials.create("AKIATEST", "secret")));
 
   static List<String> services() {
     return LongSuite.isRunning()

@@ -24,13 +24,11 @@ class FakeAwsBeforeMotoIT {
     assertThat(caller.outcome("ec2:CreateVolume", volume)).isEqualTo(FakeAwsCaller.CUT);
     caller.answer("ec2:CreateVolume", volume);
     assertThat(
-            Stream.generate(
-                    () ->
-                        caller
-                            .answer(
-                                "ec2:DescribeVolumes", "{Filters: [{Name: size, Values: [4321]}]}")
-                            .findValuesAsText("State")
-                            .toString())
+            Stream.generate(() ->
+                    caller
+                        .answer("ec2:DescribeVolumes", "{Filters: [{Name: size, Values: [4321]}]}")
+                        .findValuesAsText("State")
+                        .toString())
                 .limit(4))
         .containsExactly("[]", "[creating]", "[creating]", "[available]");
   }

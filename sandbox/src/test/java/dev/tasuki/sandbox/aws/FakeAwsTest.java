@@ -58,12 +58,11 @@ class FakeAwsTest {
     assertThat(caller.outcome("rds:RebootDBInstance", orders)).isEqualTo(FakeAwsCaller.CUT);
     assertThat(caller.outcome("rds:RebootDBInstance", orders)).contains("InvalidDBInstanceState");
     assertThat(
-            Stream.generate(
-                    () ->
-                        caller
-                            .answer("rds:DescribeDBInstances", orders)
-                            .findPath("DBInstanceStatus")
-                            .asText())
+            Stream.generate(() ->
+                    caller
+                        .answer("rds:DescribeDBInstances", orders)
+                        .findPath("DBInstanceStatus")
+                        .asText())
                 .limit(3))
         .containsExactly("rebooting", "rebooting", "available");
     assertThat(caller.outcome("rds:DescribeDBInstances", "{DBInstanceIdentifier: other}"))
@@ -76,11 +75,10 @@ class FakeAwsTest {
   void aTokenHasOneEffectHoweverManySendItAtOnce() {
     aws.play(VOLUMES);
     List<CompletableFuture<JsonNode>> sent =
-        Stream.generate(
-                () ->
-                    CompletableFuture.supplyAsync(
-                        () -> caller.answer("ec2:CreateVolume", "{Size: 8, ClientToken: a}"),
-                        Thread::startVirtualThread))
+        Stream.generate(() ->
+                CompletableFuture.supplyAsync(
+                    () -> caller.answer("ec2:CreateVolume", "{Size: 8, ClientToken: a}"),
+                    Thread::startVirtualThread))
             .limit(30)
             .toList();
     assertThat(sent.stream().map(CompletableFuture::join).distinct()).hasSize(1);
@@ -194,14 +192,12 @@ class FakeAwsTest {
     aws.answerEverything();
     Request good = FakeAwsCaller.call(operation, "{}", "AKIATEST").request();
     assertThat(List.of("%zz<{", "[1]", "Action=Nothing"))
-        .allSatisfy(
-            body ->
-                assertThat(
-                        caller.outcome(
-                            new Request(
-                                "POST", good.rawPath(), "", good.headers(), Content.of(body))))
-                    .startsWith("400")
-                    .contains("the fake AWS does not implement"));
+        .allSatisfy(body ->
+            assertThat(
+                    caller.outcome(
+                        new Request("POST", good.rawPath(), "", good.headers(), Content.of(body))))
+                .startsWith("400")
+                .contains("the fake AWS does not implement"));
     assertThat(aws.effects().effects()).isEmpty();
     assertThat(caller.outcome(good)).startsWith("20");
   }

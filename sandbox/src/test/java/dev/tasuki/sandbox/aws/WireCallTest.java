@@ -27,15 +27,14 @@ class WireCallTest {
     assertThat(models.namesBeside(service)).hasSizeGreaterThan(30);
     models.namesBeside(service).stream()
         .filter(name -> !TWINS.contains(name) && !name.equals("s3:SelectObjectContent"))
-        .forEach(
-            name -> {
-              WireOperation operation = models.operation(name).orElseThrow();
-              WireCall call =
-                  WireCall.of(operation, operation.input().madeUp(), FakeAws.ACCOUNT, "eu-west-1");
-              assertThat(new IncomingRequest(models, call.request()).call(FakeAws.ACCOUNT))
-                  .contains(call);
-              assertThat(call.members(call.answer(operation.output().madeUp())))
-                  .isEqualTo(operation.output().madeUp());
-            });
+        .forEach(name -> {
+          WireOperation operation = models.operation(name).orElseThrow();
+          WireCall call =
+              WireCall.of(operation, operation.input().madeUp(), FakeAws.ACCOUNT, "eu-west-1");
+          assertThat(new IncomingRequest(models, call.request()).call(FakeAws.ACCOUNT))
+              .contains(call);
+          assertThat(call.members(call.answer(operation.output().madeUp())))
+              .isEqualTo(operation.output().madeUp());
+        });
   }
 }

@@ -90,24 +90,22 @@ class FakeKubernetesIT {
     assertThat(cluster.effects().requests()).hasSize(2);
     assertThat(cluster.effects().effects())
         .singleElement()
-        .satisfies(
-            effect -> {
-              assertThat(effect.verb()).isEqualTo("patch");
-              assertThat(effect.name()).isEqualTo("n1");
-              assertThat(effect.change()).contains("spec/unschedulable=true");
-            });
+        .satisfies(effect -> {
+          assertThat(effect.verb()).isEqualTo("patch");
+          assertThat(effect.name()).isEqualTo("n1");
+          assertThat(effect.change()).contains("spec/unschedulable=true");
+        });
   }
 
   @Test
   void anOldResourceVersionIsAConflict() {
     var node = client.nodes().withName("n1").get();
     cluster.nodeReady("n1", false);
-    assertThatThrownBy(
-            () ->
-                client
-                    .resource(
-                        new NodeBuilder(node).editSpec().withUnschedulable(true).endSpec().build())
-                    .update())
+    assertThatThrownBy(() ->
+            client
+                .resource(
+                    new NodeBuilder(node).editSpec().withUnschedulable(true).endSpec().build())
+                .update())
         .isInstanceOfSatisfying(
             KubernetesClientException.class, e -> assertThat(e.getCode()).isEqualTo(409));
     assertThat(cluster.effects().effects()).isEmpty();

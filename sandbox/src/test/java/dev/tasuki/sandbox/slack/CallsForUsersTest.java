@@ -87,11 +87,10 @@ class CallsForUsersTest {
       assertThat(fixture.replies("has stopped")).hasSize(3);
       assertThat(fixture.paged)
           .singleElement()
-          .satisfies(
-              p -> {
-                assertThat(p.groups()).containsExactly("@leads");
-                assertThat(p.summary()).contains("Replace a node", "prod-a", Views.RUN);
-              });
+          .satisfies(p -> {
+            assertThat(p.groups()).containsExactly("@leads");
+            assertThat(p.summary()).contains("Replace a node", "prod-a", Views.RUN);
+          });
     }
   }
 
@@ -118,11 +117,10 @@ class CallsForUsersTest {
       var settled = fixture.announce(retried, known);
       assertThat(fixture.replies("No longer waiting for a response"))
           .hasSize(2)
-          .allSatisfy(
-              text ->
-                  assertThat(text)
-                      .contains("tried again by ben, <!date^", "role mended")
-                      .doesNotContain("aiko"));
+          .allSatisfy(text ->
+              assertThat(text)
+                  .contains("tried again by ben, <!date^", "role mended")
+                  .doesNotContain("aiko"));
       assertThat(fixture.replies("tasuki.way")).isEmpty();
       long updates = fixture.slack.count("chat.update");
       fixture.announce(Views.running(now, "ill"), settled);
@@ -321,11 +319,10 @@ class CallsForUsersTest {
                 .messages();
         assertThat(fixture.slack.messages())
             .hasSizeGreaterThan(1)
-            .allSatisfy(
-                message -> {
-                  assertThat(message.text()).startsWith("TRAINING ");
-                  assertThat(Json.write(message.blocks())).containsOnlyOnce("TRAINING");
-                });
+            .allSatisfy(message -> {
+              assertThat(message.text()).startsWith("TRAINING ");
+              assertThat(Json.write(message.blocks())).containsOnlyOnce("TRAINING");
+            });
       }
     }
   }

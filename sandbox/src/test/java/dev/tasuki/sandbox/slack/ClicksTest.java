@@ -43,13 +43,12 @@ class ClicksTest {
         .contains("Approved by alice.", "already been counted");
     assertThat(fixture.service.counted)
         .singleElement()
-        .satisfies(
-            decision -> {
-              assertThat(decision.gate()).isEqualTo("replace");
-              assertThat(decision.revision()).isEqualTo(1);
-              assertThat(decision.digest()).isEqualTo(Views.DIGEST);
-              assertThat(decision.verdict()).isEqualTo(Verdict.APPROVE);
-            });
+        .satisfies(decision -> {
+          assertThat(decision.gate()).isEqualTo("replace");
+          assertThat(decision.revision()).isEqualTo(1);
+          assertThat(decision.digest()).isEqualTo(Views.DIGEST);
+          assertThat(decision.verdict()).isEqualTo(Verdict.APPROVE);
+        });
   }
 
   @Test
@@ -95,11 +94,10 @@ class ClicksTest {
     fixture.told(SlackFixture.ALICE, 1);
     assertThat(fixture.service.counted)
         .singleElement()
-        .satisfies(
-            decision -> {
-              assertThat(decision.verdict()).isEqualTo(Verdict.DENY);
-              assertThat(decision.reason()).isEqualTo("not tonight");
-            });
+        .satisfies(decision -> {
+          assertThat(decision.verdict()).isEqualTo(Verdict.DENY);
+          assertThat(decision.reason()).isEqualTo("not tonight");
+        });
     assertThat(fixture.slack.modal(SlackFixture.ALICE)).isEmpty();
   }
 

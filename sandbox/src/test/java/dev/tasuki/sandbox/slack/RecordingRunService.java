@@ -54,11 +54,10 @@ final class RecordingRunService implements RunService {
   static final String QUEUED = "queued";
 
   private static final Supplier<Library> LIBRARY =
-      com.google.common.base.Suppliers.memoize(
-          () ->
-              Library.load(
-                  List.of(Path.of("src/test/resources/dev/tasuki/sandbox/slack")),
-                  StandardCatalogue.get()));
+      com.google.common.base.Suppliers.memoize(() ->
+          Library.load(
+              List.of(Path.of("src/test/resources/dev/tasuki/sandbox/slack")),
+              StandardCatalogue.get()));
   private static final RunLock LOCK =
       new RunLock("prod-a/nodes", false, "", Instant.EPOCH, Optional.of("other-run"), 2);
 
@@ -243,10 +242,9 @@ final class RecordingRunService implements RunService {
 
   @Override
   public ReviewView toReview(Person person, String run) {
-    return review.orElseThrow(
-        () ->
-            new RunbookException(
-                RunbookError.RUN_UNKNOWN, "nothing of " + run + " waits for a review"));
+    return review.orElseThrow(() ->
+        new RunbookException(
+            RunbookError.RUN_UNKNOWN, "nothing of " + run + " waits for a review"));
   }
 
   @Override
@@ -268,12 +266,8 @@ final class RecordingRunService implements RunService {
   @Override
   public List<CheckedRunbook> runbooks() {
     return offered.stream()
-        .map(
-            id ->
-                LIBRARY
-                    .get()
-                    .find(id)
-                    .orElseThrow(() -> new AssertionError(LIBRARY.get().problems())))
+        .map(id ->
+            LIBRARY.get().find(id).orElseThrow(() -> new AssertionError(LIBRARY.get().problems())))
         .toList();
   }
 

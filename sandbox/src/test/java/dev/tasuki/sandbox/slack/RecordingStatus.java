@@ -111,15 +111,14 @@ final class RecordingStatus implements StatusService {
   @Override
   public Stream<AlertEntry> alerts(Person person) {
     return IntStream.range(0, 30)
-        .mapToObj(
-            number ->
-                new AlertEntry(
-                    new AlertEntry.Case(
-                        "main", "DiskFull" + number, "critical", "unmatched", "", "", ""),
-                    2,
-                    AT,
-                    AT,
-                    Text.EMPTY));
+        .mapToObj(number ->
+            new AlertEntry(
+                new AlertEntry.Case(
+                    "main", "DiskFull" + number, "critical", "unmatched", "", "", ""),
+                2,
+                AT,
+                AT,
+                Text.EMPTY));
   }
 
   @Override

@@ -108,14 +108,13 @@ final class SlackPageTest {
 
     assertThat(strict)
         .contains("stop", "freezes declare")
-        .allSatisfy(
-            command ->
-                assertThat(options(rows.getOrDefault(command, "")))
-                    .as("the options of %s", command)
-                    .hasSameElementsAs(
-                        candidates.stream()
-                            .filter(it -> refusesOnlyAnAddedOption(command + " " + it + "=x"))
-                            .toList()));
+        .allSatisfy(command ->
+            assertThat(options(rows.getOrDefault(command, "")))
+                .as("the options of %s", command)
+                .hasSameElementsAs(
+                    candidates.stream()
+                        .filter(it -> refusesOnlyAnAddedOption(command + " " + it + "=x"))
+                        .toList()));
     // What "start" does not take for itself is a parameter of the runbook.
     assertThat(options(rows.getOrDefault("start", "")))
         .hasSameElementsAs(

@@ -55,20 +55,19 @@ public final class Views {
     json.put(
         "steps",
         steps.entrySet().stream()
-            .map(
-                step ->
-                    new StepView(
-                        step.getKey(),
-                        0,
-                        "assert",
-                        step.getKey(),
-                        "",
-                        step.getValue(),
-                        "",
-                        1,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Text.EMPTY))
+            .map(step ->
+                new StepView(
+                    step.getKey(),
+                    0,
+                    "assert",
+                    step.getKey(),
+                    "",
+                    step.getValue(),
+                    "",
+                    1,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Text.EMPTY))
             .toList());
     return Json.convert(json, RunView.class);
   }
@@ -118,19 +117,18 @@ public final class Views {
   static OpenApproval question(Instant asked, String ask, int steps) {
     List<CoveredStep> planned =
         java.util.stream.IntStream.range(0, steps)
-            .mapToObj(
-                i ->
-                    new CoveredStep(
-                        "replace/drain-" + i,
-                        "kubernetes.drain-node",
-                        Risk.DISRUPTIVE,
-                        new TreeMap<>(Map.of("node", ask)),
-                        new TreeMap<>(Map.of("uid", "7d0a")),
-                        List.of("evicts 7 pods " + ask),
-                        "uncordon",
-                        Fidelity.FULL,
-                        List.of(),
-                        Text.EMPTY))
+            .mapToObj(i ->
+                new CoveredStep(
+                    "replace/drain-" + i,
+                    "kubernetes.drain-node",
+                    Risk.DISRUPTIVE,
+                    new TreeMap<>(Map.of("node", ask)),
+                    new TreeMap<>(Map.of("uid", "7d0a")),
+                    List.of("evicts 7 pods " + ask),
+                    "uncordon",
+                    Fidelity.FULL,
+                    List.of(),
+                    Text.EMPTY))
             .toList();
     return question(asked, ask, planned);
   }
@@ -191,19 +189,18 @@ public final class Views {
   static OpenApproval ofRisks(Instant asked, String... risks) {
     List<CoveredStep> steps =
         Arrays.stream(risks)
-            .map(
-                risk ->
-                    new CoveredStep(
-                        "replace/" + risk,
-                        "kubernetes.cordon",
-                        Risk.ofWord(risk),
-                        new TreeMap<>(),
-                        new TreeMap<>(),
-                        List.of("effect of " + risk),
-                        "none",
-                        Fidelity.FULL,
-                        List.of(),
-                        Text.EMPTY))
+            .map(risk ->
+                new CoveredStep(
+                    "replace/" + risk,
+                    "kubernetes.cordon",
+                    Risk.ofWord(risk),
+                    new TreeMap<>(),
+                    new TreeMap<>(),
+                    List.of("effect of " + risk),
+                    "none",
+                    Fidelity.FULL,
+                    List.of(),
+                    Text.EMPTY))
             .toList();
     return question(asked, "Go?", steps);
   }

@@ -35,9 +35,8 @@ class AwsModelsIT {
       command.addAll(List.of("--only", "autoscaling", "cloudwatch", "eks", "iam", "rds", "s3"));
     }
 
-    assertThatCode(
-            () ->
-                Command.run(command, Map.of(), Text.literal("confirm the models of AWS"), _ -> {}))
+    assertThatCode(() ->
+            Command.run(command, Map.of(), Text.literal("confirm the models of AWS"), _ -> {}))
         .as(
             "mvn -pl sandbox -am test -Dtest=AwsModelsIT -Dsurefire.failIfNoSpecifiedTests=false"
                 + " -Dtasuki.write-models=true writes them anew")

@@ -122,10 +122,8 @@ class GoBuildTest {
     assertThat(cache("").fetchKubernetes()).isEqualTo(one.join());
     assertThat(builds())
         .hasSize(3)
-        .anySatisfy(
-            build ->
-                assertThat(build)
-                    .contains("gitVersion=v1.35.4", "gitMinor=35", "cmd/kube-apiserver"));
+        .anySatisfy(build ->
+            assertThat(build).contains("gitVersion=v1.35.4", "gitMinor=35", "cmd/kube-apiserver"));
   }
 
   @Test

@@ -130,18 +130,17 @@ final class ContractJson {
     return DurationSyntax.parse(text)
         .filter(time -> time.compareTo(DurationSyntax.parse(min).orElseThrow()) >= 0)
         .filter(time -> time.compareTo(DurationSyntax.parse(max).orElseThrow()) <= 0)
-        .orElseThrow(
-            () ->
-                new Mistake(
-                    action.element(),
-                    key
-                        + " is \""
-                        + text
-                        + "\". Write a duration with its unit, from "
-                        + min
-                        + " to "
-                        + max
-                        + "."));
+        .orElseThrow(() ->
+            new Mistake(
+                action.element(),
+                key
+                    + " is \""
+                    + text
+                    + "\". Write a duration with its unit, from "
+                    + min
+                    + " to "
+                    + max
+                    + "."));
   }
 
   private List<Json> permissions() {
@@ -191,15 +190,14 @@ final class ContractJson {
       INPUT_REFERENCE
           .matcher(line)
           .results()
-          .forEach(
-              reference ->
-                  require(
-                      action.input().field(reference.group(1)).isPresent(),
-                      "The manual line \""
-                          + line
-                          + "\" uses \""
-                          + reference.group(1)
-                          + "\", which is not an input."));
+          .forEach(reference ->
+              require(
+                  action.input().field(reference.group(1)).isPresent(),
+                  "The manual line \""
+                      + line
+                      + "\" uses \""
+                      + reference.group(1)
+                      + "\", which is not an input."));
     }
     return List.of(declared.manual());
   }

@@ -60,11 +60,10 @@ final class FieldCheck {
     NOT_RE2
         .matcher(pattern)
         .results()
-        .forEach(
-            part ->
-                require(
-                    part.group(1) == null,
-                    "The pattern uses \"" + part.group() + "\", which RE2 does not support."));
+        .forEach(part ->
+            require(
+                part.group(1) == null,
+                "The pattern uses \"" + part.group() + "\", which RE2 does not support."));
   }
 
   private Optional<BigDecimal> bound(Function<Field, String> which) {

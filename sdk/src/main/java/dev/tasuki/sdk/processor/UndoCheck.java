@@ -94,13 +94,11 @@ final class UndoCheck {
     return within(given.constants(), wanted.constants())
         && given.fields().size() == wanted.fields().size()
         && wanted.fields().stream()
-            .allMatch(
-                field ->
-                    given
-                        .field(field.name())
-                        .filter(
-                            source -> source.optional() == field.optional() && fills(source, field))
-                        .isPresent());
+            .allMatch(field ->
+                given
+                    .field(field.name())
+                    .filter(source -> source.optional() == field.optional() && fills(source, field))
+                    .isPresent());
   }
 
   private static boolean within(List<String> given, List<String> allowed) {

@@ -161,16 +161,15 @@ final class ChangeVerifier<I extends Record, O extends Record> {
         change
             .probe(trial.facts(), Optional.of(planned))
             .returned()
-            .ifPresent(
-                guess ->
-                    requireTrue(
-                        "If its request "
-                            + planned.point()
-                            + " fails, the probe must throw or answer cannotTell. It",
-                        guess,
-                        trial,
-                        expected,
-                        lost));
+            .ifPresent(guess ->
+                requireTrue(
+                    "If its request "
+                        + planned.point()
+                        + " fails, the probe must throw or answer cannotTell. It",
+                    guess,
+                    trial,
+                    expected,
+                    lost));
       }
     }
     return found;

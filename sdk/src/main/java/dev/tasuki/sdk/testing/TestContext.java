@@ -199,9 +199,8 @@ public final class TestContext implements Context {
   public void sleep(Duration duration) {}
 
   private static <T> T given(Optional<T> value, String call) {
-    return value.orElseThrow(
-        () ->
-            new IllegalStateException(
-                "The action needs a value that the TestContext lacks. Call " + call + "."));
+    return value.orElseThrow(() ->
+        new IllegalStateException(
+            "The action needs a value that the TestContext lacks. Call " + call + "."));
   }
 }

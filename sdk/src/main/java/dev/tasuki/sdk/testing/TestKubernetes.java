@@ -10,13 +10,13 @@ record TestKubernetes(URI server, HttpClient http) implements Context.Kubernetes
   @Override
   public String kubeconfig() {
     return """
-        apiVersion: v1
-        kind: Config
-        current-context: test
-        clusters: [{name: test, cluster: {server: %s}}]
-        users: [{name: test, user: {}}]
-        contexts: [{name: test, context: {cluster: test, user: test}}]
-        """
+    apiVersion: v1
+    kind: Config
+    current-context: test
+    clusters: [{name: test, cluster: {server: %s}}]
+    users: [{name: test, user: {}}]
+    contexts: [{name: test, context: {cluster: test, user: test}}]
+    """
         .formatted(Json.of(server.toString()));
   }
 }

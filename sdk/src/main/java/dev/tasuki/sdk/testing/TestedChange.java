@@ -124,11 +124,10 @@ record TestedChange<I extends Record, O extends Record>(
     Ending<T> ending =
         invoke(method, new InterruptedContext(this, before, applying, interrupter), invocation);
     Objects.requireNonNull(atEnd.get())
-        .ifPresent(
-            then ->
-                requireStill(
-                    then,
-                    "The action changed the target after its attempt had ended. Call fence() before each request of your own client, and let its exception pass."));
+        .ifPresent(then ->
+            requireStill(
+                then,
+                "The action changed the target after its attempt had ended. Call fence() before each request of your own client, and let its exception pass."));
     interrupter.elapse(interrupter.requestTimeout());
     if (!applying) {
       requireStill(

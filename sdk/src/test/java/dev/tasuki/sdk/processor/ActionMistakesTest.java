@@ -64,20 +64,18 @@ final class ActionMistakesTest {
 
     assertThat(cases)
         .isNotEmpty()
-        .allSatisfy(
-            one ->
-                assertThat(
-                        found.stream()
-                            .filter(error -> error.getKind() == Diagnostic.Kind.ERROR)
-                            .filter(
-                                error ->
-                                    error
-                                        .getSource()
-                                        .toUri()
-                                        .getPath()
-                                        .contains("/p" + cases.indexOf(one) + "/"))
-                            .map(error -> error.getMessage(Locale.ROOT)))
-                    .anyMatch(message -> message.contains(one.error())));
+        .allSatisfy(one ->
+            assertThat(
+                    found.stream()
+                        .filter(error -> error.getKind() == Diagnostic.Kind.ERROR)
+                        .filter(error ->
+                            error
+                                .getSource()
+                                .toUri()
+                                .getPath()
+                                .contains("/p" + cases.indexOf(one) + "/"))
+                        .map(error -> error.getMessage(Locale.ROOT)))
+                .anyMatch(message -> message.contains(one.error())));
   }
 
   @Test

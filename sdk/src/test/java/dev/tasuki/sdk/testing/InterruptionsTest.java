@@ -78,18 +78,16 @@ final class InterruptionsTest {
   @Test
   void aProbeCannotRelyOnTheMemoryOfADeadWorker() {
     fails(
-        kit(
-            () -> {
-              List<Output> memory = new ArrayList<>();
-              return new Credit()
-                  .applying(
-                      c -> {
-                        memory.add(output(c, LEDGER.add(5, "")));
-                        return memory.get(0);
-                      })
-                  .probing(
-                      c -> memory.isEmpty() ? Probe.didNotHappen() : Probe.happened(memory.get(0)));
-            }),
+        kit(() -> {
+          List<Output> memory = new ArrayList<>();
+          return new Credit()
+              .applying(c -> {
+                memory.add(output(c, LEDGER.add(5, "")));
+                return memory.get(0);
+              })
+              .probing(
+                  c -> memory.isEmpty() ? Probe.didNotHappen() : Probe.happened(memory.get(0)));
+        }),
         "did not happen, but the target has changed");
   }
 
@@ -97,11 +95,10 @@ final class InterruptionsTest {
   void aRecoveredOutputMustBeTheLostOne() {
     fails(
         new Credit()
-            .probing(
-                c ->
-                    balance(c) == 100
-                        ? Probe.didNotHappen()
-                        : Probe.happened(new Output(balance(c), "r"))),
+            .probing(c ->
+                balance(c) == 100
+                    ? Probe.didNotHappen()
+                    : Probe.happened(new Output(balance(c), "r"))),
         "wrong output for [previous]");
     Credit invents =
         new Credit()
@@ -180,13 +177,12 @@ final class InterruptionsTest {
         "threw a Refusal");
     Credit checksFirst =
         new Credit()
-            .applying(
-                c -> {
-                  if (exchange(c, Credit.request(c, "/balance")).statusCode() != 200) {
-                    throw new Refusal("The ledger is down.");
-                  }
-                  return book(c, "/add", 5);
-                });
+            .applying(c -> {
+              if (exchange(c, Credit.request(c, "/balance")).statusCode() != 200) {
+                throw new Refusal("The ledger is down.");
+              }
+              return book(c, "/add", 5);
+            });
     assertThat(kit(checksFirst).verify())
         .anyMatch(line -> line.endsWith("refused, and nothing changed"));
   }
@@ -225,12 +221,11 @@ final class InterruptionsTest {
   void aPartialChangeWithAnOwnClientIsNotAMissingOne() {
     Credit twoParts =
         new Credit()
-            .applying(
-                c -> {
-                  LEDGER.add(2, "first");
-                  c.fence();
-                  return output(c, LEDGER.add(3, c.token()));
-                });
+            .applying(c -> {
+              LEDGER.add(2, "first");
+              c.fence();
+              return output(c, LEDGER.add(3, c.token()));
+            });
     fails(twoParts, "dies before fence()", "For a partial change");
     kit(twoParts.probing(c -> balance(c) == 102 ? ASK.run(c) : findReceipt(c))).verify();
   }
@@ -239,15 +234,14 @@ final class InterruptionsTest {
   void aFailedFenceMustStopAnOwnClient() {
     fails(
         new Credit()
-            .applying(
-                c -> {
-                  try {
-                    c.fence();
-                  } catch (RuntimeException ignored) {
-                    // This is the fault.
-                  }
-                  return output(c, LEDGER.add(5, c.token()));
-                }),
+            .applying(c -> {
+              try {
+                c.fence();
+              } catch (RuntimeException ignored) {
+                // This is the fault.
+              }
+              return output(c, LEDGER.add(5, c.token()));
+            }),
         "stops the attempt at fence()",
         "after its attempt had ended");
   }
@@ -259,14 +253,13 @@ final class InterruptionsTest {
     kit(new Credit().applying(once)).verify();
     fails(
         new Credit()
-            .applying(
-                c -> {
-                  try {
-                    return once.run(c);
-                  } catch (IOException e) {
-                    return once.run(c);
-                  }
-                }),
+            .applying(c -> {
+              try {
+                return once.run(c);
+              } catch (IOException e) {
+                return once.run(c);
+              }
+            }),
         "the answer is lost after credit",
         "happened twice");
   }
@@ -276,13 +269,12 @@ final class InterruptionsTest {
     Function<Integer, Credit> waiting =
         seconds ->
             new Credit()
-                .applying(
-                    c -> {
-                      Output output = book(c, "/add", 5);
-                      c.progress("Booked.");
-                      c.sleep(Duration.ofSeconds(seconds));
-                      return output;
-                    });
+                .applying(c -> {
+                  Output output = book(c, "/add", 5);
+                  c.progress("Booked.");
+                  c.sleep(Duration.ofSeconds(seconds));
+                  return output;
+                });
     fails(waiting.apply(46), "timeout of 45s");
     assertThat(String.join("\n", kit(waiting.apply(40)).verify()))
         .contains("dies before progress(\"Booked.\")", "stops the attempt at sleep()");
@@ -315,26 +307,24 @@ final class InterruptionsTest {
 
   private static Credit recovering(String path, Body<Output> afterFailure) {
     return new Credit()
-        .applying(
-            c -> {
-              try {
-                return book(c, path, 5);
-              } catch (Exception e) {
-                return afterFailure.run(c);
-              }
-            });
+        .applying(c -> {
+          try {
+            return book(c, path, 5);
+          } catch (Exception e) {
+            return afterFailure.run(c);
+          }
+        });
   }
 
   private static Interruptions<Input, Output> undoing(long amount) {
     return kit(Credit.WithUndo::new)
-        .undo(
-            () ->
-                new Credit.Restore() {
-                  @Override
-                  public Input apply(Credit.Back input, Context context) throws Exception {
-                    return super.apply(new Credit.Back(amount, "/add"), context);
-                  }
-                });
+        .undo(() ->
+            new Credit.Restore() {
+              @Override
+              public Input apply(Credit.Back input, Context context) throws Exception {
+                return super.apply(new Credit.Back(amount, "/add"), context);
+              }
+            });
   }
 
   private static Interruptions<Input, Output> kit(Credit change) {

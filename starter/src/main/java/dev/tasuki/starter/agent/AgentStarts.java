@@ -125,11 +125,10 @@ final class AgentStarts {
     Stream.concat(Stream.of(pinned.definition()), pinned.runbooks().values().stream())
         .filter(runbook -> !runbook.cover().lastly().isEmpty())
         .findFirst()
-        .ifPresent(
-            runbook -> {
-              throw new RunbookException(
-                  RunbookError.NOT_ALLOWED, Text.of("agent.finally", runbook.id()));
-            });
+        .ifPresent(runbook -> {
+          throw new RunbookException(
+              RunbookError.NOT_ALLOWED, Text.of("agent.finally", runbook.id()));
+        });
   }
 
   /** An agent that acts for members always names one, so that this member cannot approve. */
@@ -178,9 +177,7 @@ final class AgentStarts {
     return configuration
         .api()
         .agent(agent.name())
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.NOT_ALLOWED, Text.of("agent.only", agent.name())));
+        .orElseThrow(() ->
+            new RunbookException(RunbookError.NOT_ALLOWED, Text.of("agent.only", agent.name())));
   }
 }

@@ -197,9 +197,7 @@ final class AgentTools {
     return configuration
         .api()
         .client(agent.name())
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.NOT_ALLOWED, Text.of("agent.only", agent.name())));
+        .orElseThrow(() ->
+            new RunbookException(RunbookError.NOT_ALLOWED, Text.of("agent.only", agent.name())));
   }
 }

@@ -181,14 +181,13 @@ final class ObservedAnswers {
         view.state().ended()
             ? FixOffer.shown(view, Locale.ENGLISH).stream().map(FindingAnswers.Next::of)
             : view.results().proposals().stream()
-                .map(
-                    it ->
-                        new FindingAnswers.Next(
-                            it.runbook(),
-                            it.parameters(),
-                            Optional.empty(),
-                            Optional.empty(),
-                            Optional.empty()));
+                .map(it ->
+                    new FindingAnswers.Next(
+                        it.runbook(),
+                        it.parameters(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()));
     return next.limit(MOST_LINES).toList();
   }
 

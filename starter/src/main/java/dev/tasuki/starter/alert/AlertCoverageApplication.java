@@ -97,11 +97,10 @@ public final class AlertCoverageApplication {
       for (SamplePost post : rules.posts()) {
         List<Integration> fitting =
             configuration.alerts().values().stream()
-                .filter(
-                    one ->
-                        arguments[1].isEmpty()
-                            ? post.sender().reaches(one.source())
-                            : one.name().equals(arguments[1]))
+                .filter(one ->
+                    arguments[1].isEmpty()
+                        ? post.sender().reaches(one.source())
+                        : one.name().equals(arguments[1]))
                 .toList();
         if ((configured || !arguments[1].isEmpty()) && fitting.size() != 1) {
           problems.add(
@@ -123,10 +122,8 @@ public final class AlertCoverageApplication {
       runbooks.leftOut().forEach(file -> problems.add(file.line()));
     }
     Map<String, Long> totals = new TreeMap<>();
-    AlertCoverage.ANSWERS.forEach(
-        answer ->
-            totals.put(
-                answer, covered.stream().filter(one -> one.answer().equals(answer)).count()));
+    AlertCoverage.ANSWERS.forEach(answer ->
+        totals.put(answer, covered.stream().filter(one -> one.answer().equals(answer)).count()));
     Report report = new Report(covered, totals, problems.stream().distinct().toList());
     if (arguments[2].equals("json")) {
       out.println(Json.write(report));
@@ -173,14 +170,12 @@ public final class AlertCoverageApplication {
         // The made-up names show which parameters the alert fills.
         List<String> values =
             start.parameters().entrySet().stream()
-                .filter(
-                    value ->
-                        Json.tree(one.object()).entrySet().stream()
-                            .anyMatch(
-                                field ->
-                                    !field.getKey().equals("kind")
-                                        && String.valueOf(value.getValue())
-                                            .endsWith(String.valueOf(field.getValue()))))
+                .filter(value ->
+                    Json.tree(one.object()).entrySet().stream()
+                        .anyMatch(field ->
+                            !field.getKey().equals("kind")
+                                && String.valueOf(value.getValue())
+                                    .endsWith(String.valueOf(field.getValue()))))
                 .map(value -> value.getKey() + "=" + value.getValue())
                 .toList();
         line("    ", start.runbook() + " (" + start.mode() + ") " + String.join(" ", values));

@@ -24,12 +24,11 @@ record AlertDestinations(TasukiConfiguration configuration) {
     List<String> sources = new AlertTargets(configuration).clusters(alert);
     List<ClusterSettings> managed =
         configuration.clusters().values().stream()
-            .filter(
-                one ->
-                    one.argoCd()
-                        .management()
-                        .filter(name -> sources.contains(name) || isNowhere(place))
-                        .isPresent())
+            .filter(one ->
+                one.argoCd()
+                    .management()
+                    .filter(name -> sources.contains(name) || isNowhere(place))
+                    .isPresent())
             .toList();
     List<ClusterSettings> meant =
         managed.stream().filter(one -> one.argoCd().lists(server)).toList();

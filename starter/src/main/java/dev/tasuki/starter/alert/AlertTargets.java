@@ -107,11 +107,10 @@ record AlertTargets(TasukiConfiguration configuration) {
     TargetLookup lookup = new TargetLookup(configuration);
     return configuration.clusters().values().stream()
         .filter(cluster -> name.stream().allMatch(cluster.eksName().orElse(cluster.name())::equals))
-        .filter(
-            cluster ->
-                account.isEmpty()
-                    || account.equals(cluster.account())
-                    || account.equals(lookup.of(cluster).id().orElse("")))
+        .filter(cluster ->
+            account.isEmpty()
+                || account.equals(cluster.account())
+                || account.equals(lookup.of(cluster).id().orElse("")))
         .filter(cluster -> region.isEmpty() || region.equals(lookup.of(cluster).region()));
   }
 

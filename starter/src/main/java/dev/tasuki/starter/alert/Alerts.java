@@ -54,17 +54,15 @@ final class Alerts {
     this.existing = existing;
     this.resolved = resolved;
     this.rulings =
-        new RulingQueue<>(
-            (target, starts) -> {
-              // Senders that were told to come back wait here more than once.
-              Map<String, AlertStart> once = new LinkedHashMap<>();
-              starts.forEach(one -> once.putIfAbsent(one.start().id(), one));
-              SortedMap<String, Breaker> holding =
-                  breakers.holding(target, List.copyOf(once.values()));
-              return starts.stream()
-                  .map(one -> Optional.ofNullable(holding.get(one.start().id())))
-                  .toList();
-            });
+        new RulingQueue<>((target, starts) -> {
+          // Senders that were told to come back wait here more than once.
+          Map<String, AlertStart> once = new LinkedHashMap<>();
+          starts.forEach(one -> once.putIfAbsent(one.start().id(), one));
+          SortedMap<String, Breaker> holding = breakers.holding(target, List.copyOf(once.values()));
+          return starts.stream()
+              .map(one -> Optional.ofNullable(holding.get(one.start().id())))
+              .toList();
+        });
   }
 
   /**
@@ -129,9 +127,8 @@ final class Alerts {
     List<Alert> ended =
         new ArrayList<>(Stream.concat(episode.stream(), sent.stream()).distinct().toList());
     ended.removeAll(firing);
-    ended.removeIf(
-        alert ->
-            shared.stream().anyMatch(one -> one.isOfAny(List.of(alert)) && one.isOfAny(firing)));
+    ended.removeIf(alert ->
+        shared.stream().anyMatch(one -> one.isOfAny(List.of(alert)) && one.isOfAny(firing)));
     sent.stream()
         .filter(one -> !one.fires() && !ended.contains(one))
         .forEach(one -> outcomes.noRun(one, "ignored"));
@@ -179,12 +176,9 @@ final class Alerts {
     synchronized (rulings) {
       ruled =
           fresh.stream()
-              .map(
-                  one ->
-                      rulings.add(
-                          one.start().target().name(),
-                          one.alert().severity(),
-                          one.asked(integration)))
+              .map(one ->
+                  rulings.add(
+                      one.start().target().name(), one.alert().severity(), one.asked(integration)))
               .toList()
               .iterator();
     }

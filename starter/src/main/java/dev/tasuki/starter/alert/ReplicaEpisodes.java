@@ -59,9 +59,8 @@ final class ReplicaEpisodes {
   static boolean stillFires(Alert alert, List<Alert> episode) {
     return alert.fires()
         && episode.stream()
-            .noneMatch(
-                one ->
-                    one.identity().equals(alert.identity()) && one.since().isAfter(alert.since()));
+            .noneMatch(one ->
+                one.identity().equals(alert.identity()) && one.since().isAfter(alert.since()));
   }
 
   private static boolean continues(List<Alert> known, Alert alert) {
@@ -78,9 +77,8 @@ final class ReplicaEpisodes {
   /** Finds the same episode of the same replica, whatever its status. */
   static Optional<Alert> find(Alert alert, List<Alert> among) {
     return among.stream()
-        .filter(
-            one ->
-                one.identity().equals(alert.identity()) && one.episodes().equals(alert.episodes()))
+        .filter(one ->
+            one.identity().equals(alert.identity()) && one.episodes().equals(alert.episodes()))
         .findFirst();
   }
 }

@@ -32,10 +32,8 @@ record ReplicaRuns(List<WantedRun> wanted) {
     List<String> subjects =
         labels.names().stream()
             .flatMap(name -> Stream.ofNullable(run.alert().labels().get(name)))
-            .filter(
-                replica ->
-                    run.start().parameters().values().stream()
-                        .anyMatch(value -> names(value, replica)))
+            .filter(replica ->
+                run.start().parameters().values().stream().anyMatch(value -> names(value, replica)))
             .toList();
     return List.of(
         run.runbook(),

@@ -74,9 +74,8 @@ final class WantedRuns {
   List<String> hearing(String source) {
     return runbooks.allVariants().stream()
         .map(StartableRunbook::definition)
-        .filter(
-            one ->
-                one.triggers().stream().anyMatch(trigger -> TriggerMatcher.hears(trigger, source)))
+        .filter(one ->
+            one.triggers().stream().anyMatch(trigger -> TriggerMatcher.hears(trigger, source)))
         .map(RunbookDefinition::id)
         .distinct()
         .toList();

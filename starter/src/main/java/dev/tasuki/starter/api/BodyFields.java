@@ -145,9 +145,8 @@ record BodyFields(ObjectNode node) {
         type == IncidentSeverity.class
             ? IncidentSeverity.of(word)
             : Optional.of(word).filter(words::contains);
-    return found.orElseThrow(
-        () ->
-            wrong(name, word, EXPECTED.getOrDefault(type, Text.literal(String.join(", ", words)))));
+    return found.orElseThrow(() ->
+        wrong(name, word, EXPECTED.getOrDefault(type, Text.literal(String.join(", ", words)))));
   }
 
   static Instant moment(String name, String text) {

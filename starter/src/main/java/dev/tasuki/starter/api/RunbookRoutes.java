@@ -54,9 +54,8 @@ final class RunbookRoutes {
     return runbooks.all().stream()
         .filter(runbook -> wanted.stream().allMatch(text(runbook)::contains))
         .map(RunbookRoutes::summary)
-        .filter(
-            one ->
-                !Allowances.isClient(caller) || allowances.mayView(caller, one.id(), Target.none()))
+        .filter(one ->
+            !Allowances.isClient(caller) || allowances.mayView(caller, one.id(), Target.none()))
         .toList();
   }
 

@@ -29,17 +29,15 @@ public final class StarterJournal {
    * the spool.
    */
   public static Signer recording(Signer signer, Verifier keys, Journal journal) {
-    return signer.recordedBy(
-        signed ->
-            SignedEntries.sent(signed, keys)
-                .ifPresent(
-                    entry -> {
-                      if (stops(signed.body())) {
-                        journal.keep(entry);
-                      } else {
-                        journal.append(entry);
-                      }
-                    }));
+    return signer.recordedBy(signed ->
+        SignedEntries.sent(signed, keys)
+            .ifPresent(entry -> {
+              if (stops(signed.body())) {
+                journal.keep(entry);
+              } else {
+                journal.append(entry);
+              }
+            }));
   }
 
   private static boolean stops(Object order) {
@@ -50,10 +48,9 @@ public final class StarterJournal {
 
   /** Records each bundle, commit and reload that comes into force. */
   public static void watch(Runbooks runbooks, Journal journal, InstantSource clock) {
-    runbooks.onChange(
-        change -> {
-          var _ = journal.report(entry(change, clock.instant()));
-        });
+    runbooks.onChange(change -> {
+      var _ = journal.report(entry(change, clock.instant()));
+    });
   }
 
   private static JournalEntry entry(RunbookChange change, Instant at) {

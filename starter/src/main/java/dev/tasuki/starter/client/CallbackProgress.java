@@ -17,10 +17,9 @@ public record CallbackProgress(
     boolean over) {
   /** A reset copies events that were told already into a new execution. */
   boolean isStatusUpdate(RunTimeline.Entered state) {
-    return last.filter(
-            before ->
-                before.state().equals(state.state())
-                    || (!state.ended() && state.at().isBefore(before.at())))
+    return last.filter(before ->
+            before.state().equals(state.state())
+                || (!state.ended() && state.at().isBefore(before.at())))
         .isEmpty();
   }
 }

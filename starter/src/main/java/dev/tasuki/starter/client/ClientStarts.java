@@ -93,10 +93,9 @@ public final class ClientStarts {
             : named.on(targets.choose(named.definition(), request.target()));
     SortedMap<String, Object> values = runbook.parameters(request.parameters());
     runbook.definition().parameters().stream()
-        .filter(
-            one ->
-                Set.of(ParameterType.CLUSTER, ParameterType.ACCOUNT)
-                    .contains(one.of().orElse(one.type())))
+        .filter(one ->
+            Set.of(ParameterType.CLUSTER, ParameterType.ACCOUNT)
+                .contains(one.of().orElse(one.type())))
         .flatMap(one -> Stream.ofNullable(values.get(one.name())))
         .flatMap(value -> value instanceof List<?> list ? list.stream() : Stream.of(value))
         .forEach(name -> allowances.checkTarget(caller, name.toString()));

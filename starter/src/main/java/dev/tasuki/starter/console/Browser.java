@@ -67,12 +67,11 @@ record Browser(HttpRequest<?> request, ConsoleSettings console) {
     Locale language =
         cookie(LANGUAGE)
             .map(word -> ValueForms.LANGUAGES.get(word))
-            .or(
-                () ->
-                    request
-                        .getHeaders()
-                        .findFirst(HttpHeaders.ACCEPT_LANGUAGE)
-                        .flatMap(Browser::preferred))
+            .or(() ->
+                request
+                    .getHeaders()
+                    .findFirst(HttpHeaders.ACCEPT_LANGUAGE)
+                    .flatMap(Browser::preferred))
             .orElse(configuration.language());
     ZoneId zone =
         request

@@ -28,12 +28,11 @@ final class ConsoleHeaders {
   @ResponseFilter
   void restrict(MutableHttpResponse<?> response) {
     // The pages of Temporal's Web UI bring a policy of their own.
-    HEADERS.forEach(
-        (name, value) -> {
-          if (!response.getHeaders().contains(name)) {
-            response.header(name, value);
-          }
-        });
+    HEADERS.forEach((name, value) -> {
+      if (!response.getHeaders().contains(name)) {
+        response.header(name, value);
+      }
+    });
     if (!response.getHeaders().contains(HttpHeaders.CACHE_CONTROL)) {
       response.header(HttpHeaders.CACHE_CONTROL, "no-store");
     }

@@ -149,11 +149,10 @@ public final class PageWords {
   /** With durations as users type them. */
   public Map<String, Object> parameters(Map<String, Object> checked) {
     Map<String, Object> shown = new TreeMap<>(checked);
-    shown.replaceAll(
-        (_, value) ->
-            value instanceof String text && STORED_DURATION.matcher(text).matches()
-                ? DurationText.write(Duration.parse(text))
-                : value);
+    shown.replaceAll((_, value) ->
+        value instanceof String text && STORED_DURATION.matcher(text).matches()
+            ? DurationText.write(Duration.parse(text))
+            : value);
     return shown;
   }
 

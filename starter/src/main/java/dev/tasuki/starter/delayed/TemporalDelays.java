@@ -116,10 +116,9 @@ public final class TemporalDelays {
     }
     DelayedStartWorkflow.End end =
         Memos.read(workflow, DelayedStartWorkflow.END, DelayedStartWorkflow.End.class)
-            .orElseGet(
-                () ->
-                    new DelayedStartWorkflow.End(
-                        DelayedStart.State.CANCELLED, Text.of("delayed.ended-in-temporal")));
+            .orElseGet(() ->
+                new DelayedStartWorkflow.End(
+                    DelayedStart.State.CANCELLED, Text.of("delayed.ended-in-temporal")));
     return requested.map(start -> start.ended(end.state(), end.why()));
   }
 }

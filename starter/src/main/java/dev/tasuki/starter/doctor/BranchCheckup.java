@@ -55,12 +55,11 @@ record BranchCheckup(
             part(), Text.of("branch.refused.count", origin, errors.size()).in(language), fix));
     errors.stream()
         .limit(MOST_ERRORS)
-        .map(
-            error ->
-                Diagnosis.degraded(
-                    part(),
-                    SourceState.Refusal.place(error) + ": " + error.text().oneLine().in(language),
-                    error.hintText().map(hint -> hint.in(language)).orElse(fix)))
+        .map(error ->
+            Diagnosis.degraded(
+                part(),
+                SourceState.Refusal.place(error) + ": " + error.text().oneLine().in(language),
+                error.hintText().map(hint -> hint.in(language)).orElse(fix)))
         .forEach(found::add);
     return found;
   }

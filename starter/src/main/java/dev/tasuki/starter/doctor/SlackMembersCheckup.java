@@ -186,22 +186,18 @@ final class SlackMembersCheckup implements Checkup {
       return List.of(refused(answer));
     }
     return people.groups().values().stream()
-        .filter(
-            group ->
-                group
-                    .slackGroup()
-                    .filter(
-                        id ->
-                            answer.getUsergroups().stream()
-                                .noneMatch(there -> id.equals(there.getId())))
-                    .isPresent())
-        .map(
-            group ->
-                Diagnosis.degraded(
-                    "people.groups." + group.name(),
-                    Text.of("checkup.slack.group.unknown", group.slackGroup().orElseThrow())
-                        .in(language),
-                    Text.of("checkup.slack.group.fix").in(language)))
+        .filter(group ->
+            group
+                .slackGroup()
+                .filter(id ->
+                    answer.getUsergroups().stream().noneMatch(there -> id.equals(there.getId())))
+                .isPresent())
+        .map(group ->
+            Diagnosis.degraded(
+                "people.groups." + group.name(),
+                Text.of("checkup.slack.group.unknown", group.slackGroup().orElseThrow())
+                    .in(language),
+                Text.of("checkup.slack.group.fix").in(language)))
         .toList();
   }
 

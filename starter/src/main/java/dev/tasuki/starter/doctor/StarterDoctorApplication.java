@@ -88,13 +88,12 @@ public final class StarterDoctorApplication {
     all.add(new PolicyCheckup(configuration, language));
     configuration
         .slack()
-        .ifPresent(
-            slack ->
-                all.add(
-                    ways.shown(
-                        new SlackMembersCheckup(
-                            slack, configuration.people(), secrets, outbound, language),
-                        slack.api())));
+        .ifPresent(slack ->
+            all.add(
+                ways.shown(
+                    new SlackMembersCheckup(
+                        slack, configuration.people(), secrets, outbound, language),
+                    slack.api())));
     configuration
         .alerts()
         .values()

@@ -145,19 +145,17 @@ public final class DrillControl implements DrillWorkflow.Steps {
   /** One that needs the users, of those that the organiser may know of. */
   static Optional<IncidentView> realIncident(Incidents incidents, Person organiser) {
     return incidents.list(organiser, false).stream()
-        .filter(
-            it ->
-                !it.opening().drill()
-                    && it.phase().active()
-                    && it.severity().above(IncidentSeverity.SEV3))
+        .filter(it ->
+            !it.opening().drill()
+                && it.phase().active()
+                && it.severity().above(IncidentSeverity.SEV3))
         .findFirst();
   }
 
   private static Done ended(DrillRecord drill, IncidentView view) {
     return view.log().stream()
-        .filter(
-            entry ->
-                !entry.by().equals(DrillRecord.CONTROL) && drill.scenario().abortedBy(entry.text()))
+        .filter(entry ->
+            !entry.by().equals(DrillRecord.CONTROL) && drill.scenario().abortedBy(entry.text()))
         .findFirst()
         .map(entry -> Done.ends(Why.ABORTED, Text.literal(entry.by())))
         .orElse(view.phase().active() ? Done.NOTHING : Done.ends(Why.RESOLVED, Text.EMPTY));

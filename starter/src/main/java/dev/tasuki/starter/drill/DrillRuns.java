@@ -176,9 +176,8 @@ final class DrillRuns {
     return ShortList.ofTexts(
         view.changes().stream()
             .filter(change -> !Bookkeeping.is(change.action()) && stands.test(change))
-            .map(
-                change ->
-                    Text.of("drill.not-rolled-back", view.id(), Bounded.line(change.what(), 200)))
+            .map(change ->
+                Text.of("drill.not-rolled-back", view.id(), Bounded.line(change.what(), 200)))
             .toList(),
         20);
   }

@@ -104,11 +104,9 @@ public final class Drills {
                   organisers,
                   clock.instant().truncatedTo(ChronoUnit.MILLIS))));
       return find(scenario.target(), id)
-          .orElseThrow(
-              () ->
-                  new RunbookException(
-                      RunbookError.NOT_ALLOWED,
-                      Text.of("drill.already-running", scenario.target())));
+          .orElseThrow(() ->
+              new RunbookException(
+                  RunbookError.NOT_ALLOWED, Text.of("drill.already-running", scenario.target())));
     } catch (RunbookException e) {
       audit.refused("drill", person.name(), "", e);
       throw e;
@@ -201,12 +199,10 @@ public final class Drills {
   private static DrillScenario read(String text) {
     Problems problems = new Problems();
     return DrillFile.read(new SourceText("scenario", text), problems)
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.USAGE_WRONG,
-                    Text.of(
-                        "drill.invalid-scenario", problems.sorted().getFirst().place().line())));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.USAGE_WRONG,
+                Text.of("drill.invalid-scenario", problems.sorted().getFirst().place().line())));
   }
 
   private void check(Person person, DrillScenario scenario) {

@@ -84,15 +84,11 @@ record FailureRows(
     return all.stream()
         .filter(run -> !run.isChild() && run.fixOf().isEmpty() && !run.isSettled())
         .filter(run -> run.episode().filter(ended::contains).isEmpty())
-        .filter(
-            run ->
-                run.alert()
-                    .map(
-                        alert ->
-                            resolved
-                                .getOrDefault(alert, Instant.MIN)
-                                .isBefore(run.summary().started()))
-                    .orElseGet(() -> run.triaged().filter(isActive).isPresent()))
+        .filter(run ->
+            run.alert()
+                .map(alert ->
+                    resolved.getOrDefault(alert, Instant.MIN).isBefore(run.summary().started()))
+                .orElseGet(() -> run.triaged().filter(isActive).isPresent()))
         .sorted(OLDEST_FIRST.reversed())
         .toList();
   }
@@ -216,13 +212,12 @@ record FailureRows(
           .ifPresent(it -> byName.computeIfAbsent(it.name(), _ -> new ArrayList<>()).add(run));
     }
     List<OpenFailure.AlertCount> counts = new ArrayList<>();
-    byName.forEach(
-        (name, same) ->
-            counts.add(
-                new OpenFailure.AlertCount(
-                    name,
-                    (int) same.stream().map(Listed::alert).distinct().count(),
-                    Collections.max(same, OLDEST_FIRST).summary().id())));
+    byName.forEach((name, same) ->
+        counts.add(
+            new OpenFailure.AlertCount(
+                name,
+                (int) same.stream().map(Listed::alert).distinct().count(),
+                Collections.max(same, OLDEST_FIRST).summary().id())));
     return counts;
   }
 
@@ -251,19 +246,17 @@ record FailureRows(
     Set<String> tried =
         fixes.stream()
             .map(Listed::summary)
-            .filter(
-                fix ->
-                    fix.state().equals(RunState.HANDED_OVER.word())
-                        && fix.started().isAfter(diagnosis.summary().started()))
+            .filter(fix ->
+                fix.state().equals(RunState.HANDED_OVER.word())
+                    && fix.started().isAfter(diagnosis.summary().started()))
             .map(RunSummary::runbook)
             .collect(Collectors.toSet());
     List<FixOffer> offers = offers(diagnosis);
     List<String> runbooks = offers.stream().map(FixOffer::runbook).toList();
     // Of several offers of one runbook, the list of runs does not say which was tried.
     return offers.stream()
-        .filter(
-            it ->
-                !tried.contains(it.runbook()) || Collections.frequency(runbooks, it.runbook()) > 1)
+        .filter(it ->
+            !tried.contains(it.runbook()) || Collections.frequency(runbooks, it.runbook()) > 1)
         .toList();
   }
 

@@ -69,10 +69,8 @@ public final class FixStarts {
         FixOffer.of(found).stream()
             .filter(it -> it.number() == number)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new RunbookException(
-                        RunbookError.USAGE_WRONG, Text.of("fix.none", found.id())));
+            .orElseThrow(() ->
+                new RunbookException(RunbookError.USAGE_WRONG, Text.of("fix.none", found.id())));
     StartRequest request =
         new StartRequest(
             offer.runbook(),
@@ -127,11 +125,10 @@ public final class FixStarts {
   static boolean asksFirst(PlanAnswer plan, List<String> unasked) {
     return !plan.gates().isEmpty()
         && plan.changes().stream()
-            .allMatch(
-                change ->
-                    !unasked.contains(change.action())
-                        && (change.gate().isPresent()
-                            || !Risk.ofWord(change.risk()).atLeast(Risk.DISRUPTIVE)));
+            .allMatch(change ->
+                !unasked.contains(change.action())
+                    && (change.gate().isPresent()
+                        || !Risk.ofWord(change.risk()).atLeast(Risk.DISRUPTIVE)));
   }
 
   /**
@@ -159,15 +156,14 @@ public final class FixStarts {
         found
             .start()
             .alert()
-            .map(
-                it ->
-                    new AlertOrigin(
-                        it.integration(),
-                        it.identity(),
-                        it.name(),
-                        it.summary(),
-                        it.link(),
-                        it.since())),
+            .map(it ->
+                new AlertOrigin(
+                    it.integration(),
+                    it.identity(),
+                    it.name(),
+                    it.summary(),
+                    it.link(),
+                    it.since())),
         List.of("fix", found.start().firstRunId(), Integer.toString(offer.number())),
         allowed.severity(),
         Optional.of(allowed.occasion().orElseGet(() -> new Occasion("", false)).fixing(origin)));

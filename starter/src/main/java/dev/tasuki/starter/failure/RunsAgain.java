@@ -135,10 +135,8 @@ public final class RunsAgain {
       return incident.filter(this::isOpen);
     }
     return Optional.of(
-        incident.orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.USAGE_WRONG, Text.of("again.of-drill", run.id()))));
+        incident.orElseThrow(() ->
+            new RunbookException(RunbookError.USAGE_WRONG, Text.of("again.of-drill", run.id()))));
   }
 
   private boolean isOpen(String incident) {

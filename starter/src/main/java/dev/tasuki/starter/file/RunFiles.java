@@ -60,10 +60,9 @@ public final class RunFiles {
     Optional<RunFile> given = given().stream().filter(file -> file.id().equals(id)).findFirst();
     return given
         .or(() -> returned(List.of(id)).stream().findFirst())
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.RUN_UNKNOWN, Text.of("attachment.unknown", Bounded.line(id, 70))));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.RUN_UNKNOWN, Text.of("attachment.unknown", Bounded.line(id, 70))));
   }
 
   /** The content of a file that {@link #find} has returned. */
@@ -85,11 +84,8 @@ public final class RunFiles {
 
   private List<RunFile> returned(List<String> ids) {
     return ids.stream()
-        .flatMap(
-            id ->
-                output
-                    .inTime(() -> store.returned(run.id(), run.start().firstRunId(), id))
-                    .stream())
+        .flatMap(id ->
+            output.inTime(() -> store.returned(run.id(), run.start().firstRunId(), id)).stream())
         .toList();
   }
 }

@@ -172,11 +172,10 @@ public final class OverviewGauges implements AutoCloseable {
       Overview overview, Waiting.What what, ToDoubleFunction<Overview.Open> value) {
     return overview.open().stream()
         .filter(one -> one.what() == what)
-        .<Row<?>>map(
-            one ->
-                Row.of(
-                    Tags.of("runbook", one.runbook(), "group", one.group()),
-                    () -> fresh().isEmpty() ? Double.NaN : value.applyAsDouble(one)))
+        .<Row<?>>map(one ->
+            Row.of(
+                Tags.of("runbook", one.runbook(), "group", one.group()),
+                () -> fresh().isEmpty() ? Double.NaN : value.applyAsDouble(one)))
         .toList();
   }
 

@@ -42,13 +42,12 @@ public final class SourceHealth implements MeterBinder {
 
   Optional<Branch> branch() {
     SourceState state = runbooks.state();
-    return followed.map(
-        branch ->
-            new Branch(
-                branch.title(),
-                state.commit().map(BranchCommit::commit),
-                state.refused().map(it -> it.why().english()),
-                state.unreadable().map(it -> it.why().english())));
+    return followed.map(branch ->
+        new Branch(
+            branch.title(),
+            state.commit().map(BranchCommit::commit),
+            state.refused().map(it -> it.why().english()),
+            state.unreadable().map(it -> it.why().english())));
   }
 
   /** Why the file of a bundle is not the one in force. */
@@ -66,11 +65,10 @@ public final class SourceHealth implements MeterBinder {
         state
             .commit()
             .map(commit -> Text.of("branch.stays", commit.commit()))
-            .orElseGet(
-                () ->
-                    followed.isPresent()
-                        ? Text.of("branch.stays.none")
-                        : Text.of("branch.stays.files"));
+            .orElseGet(() ->
+                followed.isPresent()
+                    ? Text.of("branch.stays.none")
+                    : Text.of("branch.stays.files"));
     return state
         .problem()
         .filter(_ -> followed.isPresent() || folders)
@@ -80,12 +78,11 @@ public final class SourceHealth implements MeterBinder {
   Stream<Diagnosis> faults() {
     return runbooks.faults().stream()
         .limit(MOST_FAULTS)
-        .map(
-            fault ->
-                Diagnosis.degraded(
-                    "runbooks",
-                    SourceState.Refusal.told(fault).english(),
-                    Text.of("branch.fault").english()));
+        .map(fault ->
+            Diagnosis.degraded(
+                "runbooks",
+                SourceState.Refusal.told(fault).english(),
+                Text.of("branch.fault").english()));
   }
 
   @Override

@@ -178,16 +178,14 @@ public final class BrowserLogins {
     ConsoleSettings console = configuration.console().orElseThrow();
     return console
         .signIn()
-        .flatMap(
-            signIn ->
-                Optional.ofNullable(configuration.api().issuers().get(signIn.issuer()))
-                    .map(
-                        issuer ->
-                            new Client(
-                                issuer,
-                                signIn.clientId().orElse(issuer.audience()),
-                                signIn.clientSecret().map(secrets::find),
-                                URI.create(console.origin() + CALLBACK))))
+        .flatMap(signIn ->
+            Optional.ofNullable(configuration.api().issuers().get(signIn.issuer()))
+                .map(issuer ->
+                    new Client(
+                        issuer,
+                        signIn.clientId().orElse(issuer.audience()),
+                        signIn.clientSecret().map(secrets::find),
+                        URI.create(console.origin() + CALLBACK))))
         .orElseThrow(() -> refused(Text.of("console.no-issuer")));
   }
 

@@ -82,11 +82,10 @@ public final class ConsoleSessions {
   public void end(String cookie) {
     SignedTexts.read(cookie, SessionText::new, verifier)
         .map(text -> Json.read(text.json(), Content.class))
-        .ifPresent(
-            it ->
-                ended.add(
-                    it.formToken(),
-                    Duration.between(clock.instant(), it.expires()).abs().plusMinutes(1)));
+        .ifPresent(it ->
+            ended.add(
+                it.formToken(),
+                Duration.between(clock.instant(), it.expires()).abs().plusMinutes(1)));
   }
 
   Begun begin(Credential credential) {

@@ -133,9 +133,8 @@ record IssuerDocuments(Outbound outbound) implements ResourceRetriever {
         .firstValue("Location")
         .filter(_ -> answer.statusCode() / 100 == 3)
         .map(answer.uri()::resolve)
-        .filter(
-            next ->
-                PrivateUrls.isPrivate(next) && next.getScheme().equals(answer.uri().getScheme()));
+        .filter(next ->
+            PrivateUrls.isPrivate(next) && next.getScheme().equals(answer.uri().getScheme()));
   }
 
   private static HttpResponse<String> send(HttpClient http, HttpRequest.Builder request)

@@ -69,13 +69,12 @@ public record McpResource(TasukiConfiguration configuration) {
   /** The agents whose sign-in fits a valid token. */
   List<String> agentsOf(VerifiedToken token) {
     return configuration.api().clients().values().stream()
-        .filter(
-            client ->
-                client
-                    .agent()
-                    .flatMap(ApiSettings.Agent::signIn)
-                    .filter(it -> token.includes(it.claims()))
-                    .isPresent())
+        .filter(client ->
+            client
+                .agent()
+                .flatMap(ApiSettings.Agent::signIn)
+                .filter(it -> token.includes(it.claims()))
+                .isPresent())
         .map(client -> ApiSettings.CLIENT + client.name())
         .toList();
   }

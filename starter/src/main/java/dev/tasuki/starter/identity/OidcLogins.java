@@ -47,14 +47,13 @@ public final class OidcLogins {
   public List<LoginIssuer> issuers(Secrets secrets) {
     return configuration.api().issuers().values().stream()
         .filter(ApiSettings.Issuer::knowsPeople)
-        .map(
-            one ->
-                new LoginIssuer(
-                    one.name(),
-                    one.url(),
-                    one.audience(),
-                    one.publicClientSecret().map(secrets::find),
-                    Optional.of("openid email profile").filter(_ -> !one.matchesSub())))
+        .map(one ->
+            new LoginIssuer(
+                one.name(),
+                one.url(),
+                one.audience(),
+                one.publicClientSecret().map(secrets::find),
+                Optional.of("openid email profile").filter(_ -> !one.matchesSub())))
         .toList();
   }
 
@@ -68,10 +67,8 @@ public final class OidcLogins {
               .filter(session -> now.isBefore(session.expires()))
               .map(Session::login)
               .filter(one -> now.isBefore(one.at().plus(configuration.api().session())))
-              .orElseThrow(
-                  () ->
-                      new RunbookException(
-                          RunbookError.UNAUTHENTICATED, Text.of("session.expired")));
+              .orElseThrow(() ->
+                  new RunbookException(RunbookError.UNAUTHENTICATED, Text.of("session.expired")));
       return Optional.of(only(login, login.members(configuration.api(), configuration.people())));
     }
     return verified(token, false)
@@ -91,14 +88,11 @@ public final class OidcLogins {
     }
     List<String> agents =
         providers().stream()
-            .filter(
-                one ->
-                    mcp.issuers().contains(one.issuer())
-                        && one.issuer().isSpelled(String.valueOf(said.getIssuer())))
-            .map(
-                one ->
-                    new VerifiedToken(
-                        one.issuer(), one.verified(token, configuration.api().session())))
+            .filter(one ->
+                mcp.issuers().contains(one.issuer())
+                    && one.issuer().isSpelled(String.valueOf(said.getIssuer())))
+            .map(one ->
+                new VerifiedToken(one.issuer(), one.verified(token, configuration.api().session())))
             .flatMap(found -> mcp.agentsOf(found).stream())
             .toList();
     if (agents.size() != 1) {

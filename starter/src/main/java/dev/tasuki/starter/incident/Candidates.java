@@ -27,11 +27,10 @@ final class Candidates {
         ParameterValues.check(runbook, candidate.parameters()).values();
     return runbook.parameters().stream()
         .filter(it -> it.type() == ParameterType.DURATION && !it.required())
-        .flatMap(
-            it ->
-                Optional.ofNullable(values.get(it.name()))
-                    .filter(value -> !it.defaultValue().equals(Optional.of(value)))
-                    .stream())
+        .flatMap(it ->
+            Optional.ofNullable(values.get(it.name()))
+                .filter(value -> !it.defaultValue().equals(Optional.of(value)))
+                .stream())
         .map(String::valueOf)
         .toList();
   }

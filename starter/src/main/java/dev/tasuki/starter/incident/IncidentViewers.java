@@ -58,10 +58,9 @@ final class IncidentViewers {
 
   private List<String> hidden(Person person, IncidentView view) {
     return view.runs().stream()
-        .filter(
-            run ->
-                !allowances.mayView(
-                    person, run.runbook(), run.target(), rights.environment(run.target())))
+        .filter(run ->
+            !allowances.mayView(
+                person, run.runbook(), run.target(), rights.environment(run.target())))
         .map(IncidentRun::id)
         .toList();
   }

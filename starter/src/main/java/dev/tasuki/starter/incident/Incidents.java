@@ -198,12 +198,11 @@ public final class Incidents {
 
   private IncidentView find(Person person, String id) {
     return IncidentIds.whole(id)
-        .or(
-            () ->
-                listed(person)
-                    .map(ListedIncident::id)
-                    .filter(one -> IncidentIds.isNumberOf(id.strip(), one))
-                    .findFirst())
+        .or(() ->
+            listed(person)
+                .map(ListedIncident::id)
+                .filter(one -> IncidentIds.isNumberOf(id.strip(), one))
+                .findFirst())
         .flatMap(whole -> visible(person, whole))
         .orElseThrow(() -> IncidentIds.unknown(id));
   }

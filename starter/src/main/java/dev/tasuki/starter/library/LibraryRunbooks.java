@@ -51,12 +51,11 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
             () -> begin(configuration, beginning),
             command -> Thread.ofPlatform().name("library").daemon().start(command));
     var _ =
-        follower.whenComplete(
-            (_, failure) -> {
-              if (failure != null) {
-                LOG.error("the runbooks cannot be loaded; the starter does not get ready", failure);
-              }
-            });
+        follower.whenComplete((_, failure) -> {
+          if (failure != null) {
+            LOG.error("the runbooks cannot be loaded; the starter does not get ready", failure);
+          }
+        });
     every(Duration.ofSeconds(1), this::followSettings);
     every(
         betweenLooks,

@@ -64,20 +64,19 @@ public record RunbookSnapshot(
     SortedMap<String, StartableRunbook> runbooks = new TreeMap<>();
     library
         .runbooks()
-        .forEach(
-            (id, runbook) -> {
-              List<StartableRunbook> variants = new ArrayList<>();
-              for (CheckedRunbook checked : runbook.variants()) {
-                variants.add(
-                    new OfLibrary(
-                        checked,
-                        Suppliers.memoize(() -> checked.definition(language.getLanguage())),
-                        Suppliers.memoize(() -> checked.pin(language.getLanguage())),
-                        () -> List.copyOf(variants),
-                        files.origin()));
-              }
-              runbooks.put(id, variants.getFirst());
-            });
+        .forEach((id, runbook) -> {
+          List<StartableRunbook> variants = new ArrayList<>();
+          for (CheckedRunbook checked : runbook.variants()) {
+            variants.add(
+                new OfLibrary(
+                    checked,
+                    Suppliers.memoize(() -> checked.definition(language.getLanguage())),
+                    Suppliers.memoize(() -> checked.pin(language.getLanguage())),
+                    () -> List.copyOf(variants),
+                    files.origin()));
+          }
+          runbooks.put(id, variants.getFirst());
+        });
     return new RunbookSnapshot(
         runbooks,
         files,
@@ -95,15 +94,14 @@ public record RunbookSnapshot(
     Set<String> sound =
         runbooks.values().stream().map(RunbookSnapshot::file).collect(Collectors.toSet());
     SortedMap<String, StartableRunbook> all = new TreeMap<>(runbooks);
-    earlier.runbooks.forEach(
-        (id, runbook) -> {
-          String file = file(runbook);
-          if (Library.isShipped(file)) {
-            all.putIfAbsent(id, runbook);
-          } else if (!sound.contains(file) && Files.exists(Path.of(file))) {
-            all.put(id, runbook);
-          }
-        });
+    earlier.runbooks.forEach((id, runbook) -> {
+      String file = file(runbook);
+      if (Library.isShipped(file)) {
+        all.putIfAbsent(id, runbook);
+      } else if (!sound.contains(file) && Files.exists(Path.of(file))) {
+        all.put(id, runbook);
+      }
+    });
     return new RunbookSnapshot(all, files, leftOut, unsound, unlisted, unlistedFixes);
   }
 

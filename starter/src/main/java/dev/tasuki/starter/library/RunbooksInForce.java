@@ -119,11 +119,10 @@ final class RunbooksInForce {
   private static List<Problem> withoutRepeats(List<Problem> problems) {
     Set<String> warned = new HashSet<>();
     return problems.stream()
-        .filter(
-            one ->
-                one.code() != RunbookError.GATE_UNPASSABLE
-                    || one.severity() == Severity.ERROR
-                    || warned.add(one.message()))
+        .filter(one ->
+            one.code() != RunbookError.GATE_UNPASSABLE
+                || one.severity() == Severity.ERROR
+                || warned.add(one.message()))
         .toList();
   }
 }

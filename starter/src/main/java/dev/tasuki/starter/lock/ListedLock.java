@@ -42,8 +42,7 @@ record ListedLock(WorkflowExecutionMetadata lock) {
     return line.get().locks().stream()
         .filter(key -> LockWorkflow.idOf(key).equals(lock.getExecution().getWorkflowId()))
         .findFirst()
-        .map(
-            key ->
-                new LockSummary(key, Optional.of(holder), List.of(), List.of(), Optional.empty()));
+        .map(key ->
+            new LockSummary(key, Optional.of(holder), List.of(), List.of(), Optional.empty()));
   }
 }

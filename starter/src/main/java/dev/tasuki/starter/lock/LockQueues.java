@@ -24,12 +24,11 @@ public final class LockQueues {
         .filter(lock -> lock.status().waiting() > 0)
         .limit(MOST)
         .map(lock -> temporal.lock(lock.key()))
-        .forEach(
-            lock -> {
-              for (LockClaim claim : lock.queue()) {
-                queues.put(claim.run().workflowId(), lock.key());
-              }
-            });
+        .forEach(lock -> {
+          for (LockClaim claim : lock.queue()) {
+            queues.put(claim.run().workflowId(), lock.key());
+          }
+        });
     return queues;
   }
 }

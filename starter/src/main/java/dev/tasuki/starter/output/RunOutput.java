@@ -45,11 +45,9 @@ public final class RunOutput {
 
   public ScriptLog log(String id) {
     return logs.flatMap(all -> inTime(() -> all.read(id)))
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.RUN_UNKNOWN,
-                    Text.of("script-output.unknown", Bounded.line(id, 40))));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.RUN_UNKNOWN, Text.of("script-output.unknown", Bounded.line(id, 40))));
   }
 
   /** Reads from the store, unless that takes too long. */

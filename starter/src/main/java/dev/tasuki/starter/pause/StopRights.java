@@ -76,20 +76,18 @@ final class StopRights {
     environments.forEach(
         name -> covered.addAll(places(target -> target.environment().equals(name), name)));
     // An account includes its clusters. A target that has left tasuki.yml counts as production.
-    targets.forEach(
-        name ->
-            covered.addAll(
-                places(
-                    target -> target.name().equals(name) || target.account().equals(name),
-                    PRODUCTION)));
+    targets.forEach(name ->
+        covered.addAll(
+            places(
+                target -> target.name().equals(name) || target.account().equals(name),
+                PRODUCTION)));
     List<String> lacking =
         (covered.isEmpty() ? everywhere() : covered)
             .stream()
                 .filter(place -> !executes(person, place))
-                .filter(
-                    place ->
-                        !allowances.mayAnything(person, Verb.EXECUTE)
-                            || members().anyMatch(member -> executes(member, place)))
+                .filter(place ->
+                    !allowances.mayAnything(person, Verb.EXECUTE)
+                        || members().anyMatch(member -> executes(member, place)))
                 .map(place -> nameInRefusal(person, place))
                 .distinct()
                 .sorted()
@@ -105,9 +103,8 @@ final class StopRights {
   private String nameInRefusal(Person person, Place lacking) {
     boolean partly =
         everywhere().stream()
-            .anyMatch(
-                other ->
-                    other.environment().equals(lacking.environment()) && executes(person, other));
+            .anyMatch(other ->
+                other.environment().equals(lacking.environment()) && executes(person, other));
     return partly && !lacking.target().isEmpty()
         ? lacking.environment() + " (" + lacking.target() + ")"
         : lacking.environment();

@@ -153,16 +153,15 @@ public final class SwitchesWatch {
    */
   private void wake(RunState state, Instant before) {
     List<String> runs =
-        namespace.ask(
-            found ->
-                temporal
-                    .visibility()
-                    .all(
-                        RunQuery.of(found).open().in(state).text(),
-                        run ->
-                            run.state().equals(state.word())
-                                && run.summary().started().isBefore(before),
-                        ListedRun::id));
+        namespace.ask(found ->
+            temporal
+                .visibility()
+                .all(
+                    RunQuery.of(found).open().in(state).text(),
+                    run ->
+                        run.state().equals(state.word())
+                            && run.summary().started().isBefore(before),
+                    ListedRun::id));
     for (String run : runs) {
       try {
         temporal.signal(run, SwitchesWorkflow.LIFTED);

@@ -173,10 +173,8 @@ public final class Switching {
     TemporalRuns.Known known = temporal.known(person, run);
     boolean reads =
         known.mode().filter(mode -> !mode.equals(Mode.EXECUTE.word())).flatMap(Verb::of).stream()
-            .anyMatch(
-                verb ->
-                    allowances.may(
-                        person, verb, known.runbook(), known.target(), known.environment()));
+            .anyMatch(verb ->
+                allowances.may(person, verb, known.runbook(), known.target(), known.environment()));
     if (!reads) {
       allowances.check(person, Verb.EXECUTE, known.runbook(), known.target(), known.environment());
     }

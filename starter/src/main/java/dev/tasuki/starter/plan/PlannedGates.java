@@ -65,18 +65,17 @@ public final class PlannedGates {
     List<PlacedStep> placedSteps = Outline.of(runbook.definition()).placedSteps();
     for (PlacedStep placed : placedSteps) {
       ConnectionTests.gateOf(placed)
-          .ifPresent(
-              gate ->
-                  requests.add(
-                      approvalRequest(
-                          runbook,
-                          place,
-                          requester,
-                          severity,
-                          shown,
-                          placed,
-                          gate,
-                          risk(runbook, placedSteps, placed))));
+          .ifPresent(gate ->
+              requests.add(
+                  approvalRequest(
+                      runbook,
+                      place,
+                      requester,
+                      severity,
+                      shown,
+                      placed,
+                      gate,
+                      risk(runbook, placedSteps, placed))));
     }
     return requests;
   }
@@ -89,14 +88,11 @@ public final class PlannedGates {
     return Stream.concat(
             Stream.of(Risk.REVERSIBLE),
             placedSteps.stream()
-                .filter(
-                    placed ->
-                        !placed.unwinding()
-                            && ConnectionTests.gated(placed).equals(Optional.of(gate)))
+                .filter(placed ->
+                    !placed.unwinding() && ConnectionTests.gated(placed).equals(Optional.of(gate)))
                 .flatMap(placed -> action(placed).stream())
-                .map(
-                    action ->
-                        PlannedSteps.risk(action, runbook.facts(action.action(), action.with()))))
+                .map(action ->
+                    PlannedSteps.risk(action, runbook.facts(action.action(), action.with()))))
         .max(Comparator.naturalOrder())
         .orElseThrow();
   }

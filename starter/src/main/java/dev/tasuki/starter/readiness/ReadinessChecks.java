@@ -97,10 +97,9 @@ public final class ReadinessChecks implements ReadinessWorkflow.Steps {
         runbooks
             .find(next.getValue().runbook())
             .filter(_ -> target.isPlace())
-            .map(
-                runbook ->
-                    new RightsRequest.Sent(
-                        signer.sign(new RightsRequest(target, runbook.pin(), runbook.roles())))));
+            .map(runbook ->
+                new RightsRequest.Sent(
+                    signer.sign(new RightsRequest(target, runbook.pin(), runbook.roles())))));
   }
 
   @Override
@@ -123,9 +122,8 @@ public final class ReadinessChecks implements ReadinessWorkflow.Steps {
     Optional<String> run = start.map(RunStart::id);
     List<Obstacle> found =
         reasons.stream()
-            .map(
-                why ->
-                    new Obstacle(pair.runbook(), pair.target().name(), Bounded.line(why, 300), run))
+            .map(why ->
+                new Obstacle(pair.runbook(), pair.target().name(), Bounded.line(why, 300), run))
             .distinct()
             .toList();
     found.forEach(one -> LOG.warn("{} would not work: {}", pair.key(), one.why()));

@@ -70,19 +70,16 @@ final class ReadinessPairs {
     NavigableMap<String, Pair> all = new TreeMap<>();
     configuration
         .readiness()
-        .ifPresent(
-            settings ->
-                ids(settings)
-                    .flatMap(
-                        id ->
-                            places(id)
-                                .filter(
-                                    place ->
-                                        !place.isPlace()
-                                            || settings.targets().isEmpty()
-                                            || settings.targets().contains(place.name()))
-                                .map(place -> new Pair(id, place)))
-                    .forEach(pair -> all.put(pair.key(), pair)));
+        .ifPresent(settings ->
+            ids(settings)
+                .flatMap(id ->
+                    places(id)
+                        .filter(place ->
+                            !place.isPlace()
+                                || settings.targets().isEmpty()
+                                || settings.targets().contains(place.name()))
+                        .map(place -> new Pair(id, place)))
+                .forEach(pair -> all.put(pair.key(), pair)));
     return all;
   }
 

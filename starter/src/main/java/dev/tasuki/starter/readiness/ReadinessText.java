@@ -81,13 +81,9 @@ record ReadinessText(Locale language) {
                         Collectors.joining(", "))));
     reasons.entrySet().stream()
         .limit(MOST_LINES)
-        .forEach(
-            one ->
-                lines.add(
-                    "• "
-                        + Bounded.line(one.getValue(), 150)
-                        + ": "
-                        + Bounded.line(one.getKey(), 300)));
+        .forEach(one ->
+            lines.add(
+                "• " + Bounded.line(one.getValue(), 150) + ": " + Bounded.line(one.getKey(), 300)));
     if (reasons.size() > MOST_LINES) {
       lines.add(Text.of("readiness.morning.more", reasons.size() - MOST_LINES).in(language));
     }

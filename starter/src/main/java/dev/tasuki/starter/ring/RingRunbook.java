@@ -142,12 +142,11 @@ public final class RingRunbook implements StartableRunbook {
     SortedMap<String, Object> values = each.renamed(given);
     values.keySet().removeIf(name -> name.contains("."));
     SortedMap<String, Object> ofTarget = new TreeMap<>();
-    given.forEach(
-        (name, value) -> {
-          if (name.startsWith(own)) {
-            ofTarget.put(name.substring(own.length()), value);
-          }
-        });
+    given.forEach((name, value) -> {
+      if (name.startsWith(own)) {
+        ofTarget.put(name.substring(own.length()), value);
+      }
+    });
     values.putAll(each.renamed(ofTarget));
     try {
       return new Child(target, each.on(target).parameters(values));
@@ -228,12 +227,11 @@ public final class RingRunbook implements StartableRunbook {
     for (Child child : children) {
       child
           .parameters()
-          .forEach(
-              (name, value) -> {
-                boolean same =
-                    children.stream().allMatch(other -> value.equals(other.parameters().get(name)));
-                shown.put(same ? name : child.target().name() + "." + name, value);
-              });
+          .forEach((name, value) -> {
+            boolean same =
+                children.stream().allMatch(other -> value.equals(other.parameters().get(name)));
+            shown.put(same ? name : child.target().name() + "." + name, value);
+          });
     }
     return shown;
   }

@@ -92,10 +92,9 @@ final class RingUnits {
             .filter(one -> units.contains(one.unit()))
             .map(UnitsRequest.Member::id)
             .distinct()
-            .filter(
-                id ->
-                    configuration.accounts().values().stream()
-                        .noneMatch(account -> account.id().equals(id)))
+            .filter(id ->
+                configuration.accounts().values().stream()
+                    .noneMatch(account -> account.id().equals(id)))
             .toList();
     String note =
         " " + Text.of("ring.units", Bounded.line(String.join(", ", units), 80)).in(language);
@@ -119,43 +118,40 @@ final class RingUnits {
   Optional<Step> check(String id, Target target) {
     return of(target.account())
         .findFirst()
-        .map(
-            member -> {
-              SortedMap<String, Object> with =
-                  new TreeMap<>(
-                      Map.of(
-                          "service",
-                          "organizations",
-                          "operation",
-                          "ListParents",
-                          "params",
-                          Map.of("childId", member.id())));
-              actions.add("aws.call", with);
-              Until stays =
-                  new Until(
-                      new Expression("result.stays"),
-                      new Template("5s"),
-                      new Template("0s"),
-                      new Template("5m"),
-                      Optional.of(new Expression("!result.stays")),
-                      OnTimeout.HOLD,
-                      Optional.of(
-                          new Template(Text.of("ring.moved", target.account()).in(language))),
-                      Optional.empty(),
-                      Optional.empty());
-              return RingSteps.read(
-                  id,
-                  Text.of("ring.stays", target.account()).in(language),
-                  ring.organization().orElseThrow(),
-                  "aws.call",
-                  with,
+        .map(member -> {
+          SortedMap<String, Object> with =
+              new TreeMap<>(
                   Map.of(
-                      "stays",
-                      new Expression(
-                          "result.parents.exists(p,p.id==%s)"
-                              .formatted(Json.write(member.parent())))),
-                  Optional.of(stays));
-            });
+                      "service",
+                      "organizations",
+                      "operation",
+                      "ListParents",
+                      "params",
+                      Map.of("childId", member.id())));
+          actions.add("aws.call", with);
+          Until stays =
+              new Until(
+                  new Expression("result.stays"),
+                  new Template("5s"),
+                  new Template("0s"),
+                  new Template("5m"),
+                  Optional.of(new Expression("!result.stays")),
+                  OnTimeout.HOLD,
+                  Optional.of(new Template(Text.of("ring.moved", target.account()).in(language))),
+                  Optional.empty(),
+                  Optional.empty());
+          return RingSteps.read(
+              id,
+              Text.of("ring.stays", target.account()).in(language),
+              ring.organization().orElseThrow(),
+              "aws.call",
+              with,
+              Map.of(
+                  "stays",
+                  new Expression(
+                      "result.parents.exists(p,p.id==%s)".formatted(Json.write(member.parent())))),
+              Optional.of(stays));
+        });
   }
 
   /** Of the actions in the steps that were made. */

@@ -52,12 +52,11 @@ public record WorkerUnits(WorkflowClient client, Signer signer, Clock clock)
           Throwables.getCausalChain(e).stream()
               .filter(ApplicationFailure.class::isInstance)
               .map(ApplicationFailure.class::cast)
-              .map(
-                  failure ->
-                      Text.of(
-                          "units.unread",
-                          organization.name(),
-                          Bounded.line(failure.getOriginalMessage(), 500)))
+              .map(failure ->
+                  Text.of(
+                      "units.unread",
+                      organization.name(),
+                      Bounded.line(failure.getOriginalMessage(), 500)))
               .findFirst()
               .orElse(Text.of("units.no-worker", organization.name()));
       throw new RunbookException(RunbookError.PARAMETER_INVALID, why, e);

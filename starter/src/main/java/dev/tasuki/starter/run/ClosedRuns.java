@@ -62,17 +62,14 @@ public final class ClosedRuns {
           replay.lastView(client.fetchHistory(listed.id(), run.getExecution().getRunId()), items));
     } catch (RuntimeException e) {
       throw TemporalFailures.reported(e)
-          .orElseGet(
-              () ->
-                  e instanceof RunbookException || TemporalFailures.status(e).isPresent()
-                      ? TemporalFailures.ofServer(e, listed.id())
-                      : new RunbookException(
-                          RunbookError.INTERNAL_ERROR,
-                          Text.of(
-                              "closed-run.no-replay",
-                              listed.state(),
-                              Bounded.line(listed.id(), 200)),
-                          e));
+          .orElseGet(() ->
+              e instanceof RunbookException || TemporalFailures.status(e).isPresent()
+                  ? TemporalFailures.ofServer(e, listed.id())
+                  : new RunbookException(
+                      RunbookError.INTERNAL_ERROR,
+                      Text.of(
+                          "closed-run.no-replay", listed.state(), Bounded.line(listed.id(), 200)),
+                      e));
     }
   }
 

@@ -76,10 +76,9 @@ public final class ConfiguredTargets {
         .target()
         .filter(_ -> runbook.definition().target() != TargetKind.NONE)
         .map(name -> configuration.rings().get(name))
-        .map(
-            ring ->
-                new RingRunbook(
-                    runbook, ring, lookup::find, request.parameters(), mode, configuration, units));
+        .map(ring ->
+            new RingRunbook(
+                runbook, ring, lookup::find, request.parameters(), mode, configuration, units));
   }
 
   /** See {@link StartRules#checkStart}. */
@@ -155,23 +154,19 @@ public final class ConfiguredTargets {
     fitting.forEach(target -> places.put(target.name(), List.of(target)));
     configuration
         .rings()
-        .forEach(
-            (name, ring) -> {
-              List<Target> members =
-                  fitting.stream()
-                      .filter(
-                          it ->
-                              ring.waves().stream()
-                                  .anyMatch(wave -> wave.targets().contains(it.name())))
-                      .toList();
-              if (!members.isEmpty()) {
-                places.put(name, members);
-              } else if (!ring.organization().isEmpty()) {
-                places.put(
-                    name,
-                    List.of(new Target(name, "ring", "", "", Target.none().environment(), "")));
-              }
-            });
+        .forEach((name, ring) -> {
+          List<Target> members =
+              fitting.stream()
+                  .filter(it ->
+                      ring.waves().stream().anyMatch(wave -> wave.targets().contains(it.name())))
+                  .toList();
+          if (!members.isEmpty()) {
+            places.put(name, members);
+          } else if (!ring.organization().isEmpty()) {
+            places.put(
+                name, List.of(new Target(name, "ring", "", "", Target.none().environment(), "")));
+          }
+        });
     return places;
   }
 
@@ -204,11 +199,9 @@ public final class ConfiguredTargets {
   private static <T> T configured(SortedMap<String, T> all, Text kind, Optional<String> name) {
     if (name.isEmpty()) {
       return only(all.values())
-          .orElseThrow(
-              () ->
-                  new RunbookException(
-                      RunbookError.PARAMETER_INVALID,
-                      Text.of("target.not-named", kind, names(all))));
+          .orElseThrow(() ->
+              new RunbookException(
+                  RunbookError.PARAMETER_INVALID, Text.of("target.not-named", kind, names(all))));
     }
     T found = all.get(name.get());
     if (found == null) {

@@ -31,12 +31,8 @@ record FailedTasks(WorkflowClient client) {
   /** Empty if a task was completed since the last one that a worker failed. */
   Optional<RunbookException> cause(WorkflowExecutionDescription workflow) {
     return lastEnded(workflow)
-        .filter(
-            event ->
-                event
-                    .getWorkflowTaskFailedEventAttributes()
-                    .getFailure()
-                    .hasApplicationFailureInfo())
+        .filter(event ->
+            event.getWorkflowTaskFailedEventAttributes().getFailure().hasApplicationFailureInfo())
         .flatMap(event -> cause(event, attempt(workflow) >= LASTING));
   }
 
@@ -44,10 +40,9 @@ record FailedTasks(WorkflowClient client) {
     String id = workflow.getExecution().getWorkflowId();
     try (Stream<HistoryEvent> events = client.streamHistory(id)) {
       return events
-          .filter(
-              event ->
-                  event.hasWorkflowTaskFailedEventAttributes()
-                      || event.hasWorkflowTaskCompletedEventAttributes())
+          .filter(event ->
+              event.hasWorkflowTaskFailedEventAttributes()
+                  || event.hasWorkflowTaskCompletedEventAttributes())
           .reduce((_, later) -> later);
     } catch (RuntimeException e) {
       throw TemporalFailures.ofServer(e, id);
@@ -69,10 +64,9 @@ record FailedTasks(WorkflowClient client) {
     }
     return TemporalFailures.reported(failure)
         .map(known -> stalled(known.error(), since, CauseText.message(known)))
-        .or(
-            () ->
-                Optional.of(stalled(RunbookError.TASK_FAILS, since, TemporalFailures.text(failure)))
-                    .filter(_ -> lasting));
+        .or(() ->
+            Optional.of(stalled(RunbookError.TASK_FAILS, since, TemporalFailures.text(failure)))
+                .filter(_ -> lasting));
   }
 
   private static RunbookException stalled(RunbookError error, Instant since, Text cause) {

@@ -33,9 +33,8 @@ public final class FilledIn {
     return run.get().open().held().stream()
         .filter(held -> held.path().equals(request.step()))
         .findFirst()
-        .map(
-            held ->
-                new ChangedInputs(catalogue).typed(held.action(), held.input(), request.fields()))
+        .map(held ->
+            new ChangedInputs(catalogue).typed(held.action(), held.input(), request.fields()))
         .orElse(request.fields());
   }
 }

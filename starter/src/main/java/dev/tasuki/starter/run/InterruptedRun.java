@@ -65,11 +65,10 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
         change.effects(),
         change.effectTexts(),
         change.tries().stream()
-            .map(
-                it ->
-                    it.outcome().equals(ChangeTry.RUNNING)
-                        ? new ChangeTry(it.at(), it.on(), ChangeTry.UNKNOWN, it.undo())
-                        : it)
+            .map(it ->
+                it.outcome().equals(ChangeTry.RUNNING)
+                    ? new ChangeTry(it.at(), it.on(), ChangeTry.UNKNOWN, it.undo())
+                    : it)
             .toList());
   }
 
@@ -91,10 +90,9 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
   private static Optional<String> paths(List<RunChange> changes, boolean certain) {
     List<String> paths =
         changes.stream()
-            .filter(
-                change ->
-                    List.of(ChangeTry.SUCCEEDED, ChangeTry.FAILED).contains(change.outcome())
-                        == certain)
+            .filter(change ->
+                List.of(ChangeTry.SUCCEEDED, ChangeTry.FAILED).contains(change.outcome())
+                    == certain)
             .map(RunChange::path)
             .toList();
     return paths.isEmpty()

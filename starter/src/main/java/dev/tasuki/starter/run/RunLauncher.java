@@ -59,20 +59,19 @@ public record RunLauncher(
     uploads.handOver(start);
     Signed<StartRecord> signed = signer.sign(record);
     TemporalRuns.Begun started =
-        namespace.ask(
-            found -> {
-              Optional<RunTags> tags =
-                  SearchableNamespace.tags(found, definition, record, start.severity());
-              SearchAttributes attributes =
-                  tags.map(of -> of.attributes(RunState.RUNNING))
-                      .orElseGet(() -> RunAttributes.of(definition, record, start.severity()));
-              WorkflowOptions options =
-                  RunOptions.of(definition, record, attributes, links.console(), language);
-              RunInput input = new RunInput(signed, pinned, announce && !start.quiet(), tags);
-              return PublicParts.showing(
-                  RunOptions.publicForms(definition.id(), options, links.console(), language),
-                  () -> temporal.start(definition.id(), options, input));
-            });
+        namespace.ask(found -> {
+          Optional<RunTags> tags =
+              SearchableNamespace.tags(found, definition, record, start.severity());
+          SearchAttributes attributes =
+              tags.map(of -> of.attributes(RunState.RUNNING))
+                  .orElseGet(() -> RunAttributes.of(definition, record, start.severity()));
+          WorkflowOptions options =
+              RunOptions.of(definition, record, attributes, links.console(), language);
+          RunInput input = new RunInput(signed, pinned, announce && !start.quiet(), tags);
+          return PublicParts.showing(
+              RunOptions.publicForms(definition.id(), options, links.console(), language),
+              () -> temporal.start(definition.id(), options, input));
+        });
     if (started.fresh()) {
       try (LogFields _ = LogFields.ofRun(start.id(), definition.id(), start.target())) {
         LOG.info("{} was started by {}", start.id(), start.accountable().name());

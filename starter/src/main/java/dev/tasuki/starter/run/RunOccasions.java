@@ -82,10 +82,8 @@ public final class RunOccasions {
     try {
       return incidents
           .joinable(target.name(), service)
-          .map(
-              it ->
-                  new Occasion(
-                      it.id(), false, Optional.empty(), Optional.of(it.severity().word())));
+          .map(it ->
+              new Occasion(it.id(), false, Optional.empty(), Optional.of(it.severity().word())));
     } catch (RunbookException e) {
       if (e.error().category().passing()) {
         throw e;

@@ -86,12 +86,11 @@ final class RunOptions {
     }
     start
         .bundle()
-        .ifPresent(
-            bundle ->
-                paragraph(
-                    details,
-                    label("bundle", language)
-                        + MarkdownText.of(RunbookVersion.of(bundle).in(language), 200)));
+        .ifPresent(bundle ->
+            paragraph(
+                details,
+                label("bundle", language)
+                    + MarkdownText.of(RunbookVersion.of(bundle).in(language), 200)));
     start.alert().ifPresent(alert -> alert(details, alert, language));
     return details.append(Text.of("temporal-ui.details.status").in(language)).toString();
   }

@@ -223,14 +223,13 @@ public final class RunViewers {
                 ? Json.read(text(visible, Json.write(one)), Standing.class)
                 : new Standing(HIDDEN, HIDDEN, one.since(), "", Text.EMPTY);
     return all.stream()
-        .map(
-            lock ->
-                new LockSummary(
-                    lock.key(),
-                    lock.holder().map(shown),
-                    lock.with().stream().map(shown).toList(),
-                    lock.queue().stream().map(shown).toList(),
-                    lock.settled()))
+        .map(lock ->
+            new LockSummary(
+                lock.key(),
+                lock.holder().map(shown),
+                lock.with().stream().map(shown).toList(),
+                lock.queue().stream().map(shown).toList(),
+                lock.settled()))
         .filter(lock -> namesARun(lock) || mayView(person, "", lock.key().split("/", -1)[0]))
         .toList();
   }

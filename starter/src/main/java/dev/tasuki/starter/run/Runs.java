@@ -169,9 +169,8 @@ public final class Runs {
     return journal
         .outage()
         .filter(_ -> journal.holdsRuns())
-        .map(
-            why ->
-                Text.of("journal.runs-wait", RunbookError.JOURNAL_UNREACHABLE.id(), why).english());
+        .map(why ->
+            Text.of("journal.runs-wait", RunbookError.JOURNAL_UNREACHABLE.id(), why).english());
   }
 
   /** A part of every open run that the person may view, the newest first. */

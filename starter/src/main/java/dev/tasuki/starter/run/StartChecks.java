@@ -45,15 +45,14 @@ record StartChecks(
     Set<Mode> modes = EnumSet.noneOf(Mode.class);
     targets
         .nameable(runbook.target())
-        .forEach(
-            (name, members) -> {
-              for (Mode mode : Mode.values()) {
-                if (members.stream().allMatch(one -> isOffered(runbook.id(), mode, one))) {
-                  places.add(name);
-                  modes.add(mode);
-                }
-              }
-            });
+        .forEach((name, members) -> {
+          for (Mode mode : Mode.values()) {
+            if (members.stream().allMatch(one -> isOffered(runbook.id(), mode, one))) {
+              places.add(name);
+              modes.add(mode);
+            }
+          }
+        });
     return new StartChoices(
         runbook.target() == TargetKind.NONE ? List.of() : List.copyOf(places), List.copyOf(modes));
   }

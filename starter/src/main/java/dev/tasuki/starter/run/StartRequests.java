@@ -73,10 +73,9 @@ public record StartRequests(
     return Arrays.stream(Mode.values())
         .filter(mode -> mode.word().equals(word.get()))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.USAGE_WRONG,
-                    Text.of("start.unknown-mode", Bounded.line(word.get(), 40))));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.USAGE_WRONG,
+                Text.of("start.unknown-mode", Bounded.line(word.get(), 40))));
   }
 }

@@ -53,11 +53,10 @@ public final class TemporalFailures {
       return new RunbookException(RunbookError.NO_WORKER, unanswered, failure);
     }
     Optional<RunbookException> known = reported(failure).or(() -> ofCall(failure, run));
-    return known.orElseGet(
-        () ->
-            status(failure).filter(code -> code == Status.Code.UNAVAILABLE).isPresent()
-                ? ofServer(failure, run)
-                : new RunbookException(RunbookError.NO_WORKER, unanswered, failure));
+    return known.orElseGet(() ->
+        status(failure).filter(code -> code == Status.Code.UNAVAILABLE).isPresent()
+            ? ofServer(failure, run)
+            : new RunbookException(RunbookError.NO_WORKER, unanswered, failure));
   }
 
   /** On a busy machine, Temporal takes a slow replay for a deadlock. A later call can succeed. */
@@ -176,10 +175,9 @@ public final class TemporalFailures {
 
   private static boolean isNotActive(Throwable failure) {
     return Throwables.getCausalChain(failure).stream()
-        .anyMatch(
-            it ->
-                it instanceof StatusRuntimeException status
-                    && StatusUtils.hasFailure(status, NamespaceNotActiveFailure.class));
+        .anyMatch(it ->
+            it instanceof StatusRuntimeException status
+                && StatusUtils.hasFailure(status, NamespaceNotActiveFailure.class));
   }
 
   public static RunbookException unknownRun(String run) {

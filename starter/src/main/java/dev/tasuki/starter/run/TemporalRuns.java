@@ -235,14 +235,9 @@ public final class TemporalRuns {
   public List<String> objects(ListedRun run) {
     return Optional.ofNullable(run.run().getCloseTime())
         .flatMap(_ -> closed.inResult(run.run(), RunOutcome::objects))
-        .orElseGet(
-            () ->
-                List.of(
-                    query(
-                        run.id(),
-                        RunOperations.OBJECTS,
-                        String[].class,
-                        Text.of("no-worker.run"))));
+        .orElseGet(() ->
+            List.of(
+                query(run.id(), RunOperations.OBJECTS, String[].class, Text.of("no-worker.run"))));
   }
 
   /** Queries the state of a lock. A lock without a workflow is free. */
@@ -350,12 +345,11 @@ public final class TemporalRuns {
     }
     // The code stays: callers tell by it that what was sent may still count.
     return causeOf(error, id)
-        .map(
-            cause ->
-                new RunbookException(
-                    RunbookError.NO_WORKER,
-                    Text.of("order.unconfirmed-because", CauseText.message(cause)),
-                    failure))
+        .map(cause ->
+            new RunbookException(
+                RunbookError.NO_WORKER,
+                Text.of("order.unconfirmed-because", CauseText.message(cause)),
+                failure))
         .orElse(error);
   }
 }

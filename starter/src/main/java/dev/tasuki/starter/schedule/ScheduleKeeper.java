@@ -72,11 +72,9 @@ public final class ScheduleKeeper {
             .toList();
     needed.forEach(this::apply);
     all.values()
-        .forEach(
-            one ->
-                one.refusal()
-                    .ifPresent(
-                        why -> LOG.warn("{} starts nothing: {}", one.id(), why.getMessage())));
+        .forEach(one ->
+            one.refusal()
+                .ifPresent(why -> LOG.warn("{} starts nothing: {}", one.id(), why.getMessage())));
     settledFor = inForce;
     settledUntil = needed.isEmpty() ? now.plus(RECHECK) : Instant.MIN;
   }

@@ -98,11 +98,10 @@ public record ScheduleLog(
     }
     Problems told =
         now.refusal()
-            .map(
-                why ->
-                    problems.telling(
-                        new ScheduleResult(
-                            now.at(), ScheduleResult.NOT_STARTED, Optional.empty(), 1, why)))
+            .map(why ->
+                problems.telling(
+                    new ScheduleResult(
+                        now.at(), ScheduleResult.NOT_STARTED, Optional.empty(), 1, why)))
             .orElse(problems);
     Instant from = observed.filter(now::expectsSameStarts).isPresent() ? expectedFrom : now.at();
     // What Temporal counted before the first look may be months old.

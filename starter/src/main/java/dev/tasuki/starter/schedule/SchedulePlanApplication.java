@@ -76,33 +76,30 @@ public final class SchedulePlanApplication {
                   String.join(", ", one.keys()))
               .in(language));
       Optional.ofNullable(wanted.get(one.id()))
-          .ifPresent(
-              schedule ->
-                  out.accept(
-                      "    "
-                          + Text.of(
-                                  schedule.when().paused()
-                                      ? "schedules.plan.paused"
-                                      : "schedules.plan.times",
-                                  schedule.start(),
-                                  schedule.when().cron(),
-                                  schedule.when().zone(),
-                                  next(schedule.times(), now))
-                              .in(language)));
+          .ifPresent(schedule ->
+              out.accept(
+                  "    "
+                      + Text.of(
+                              schedule.when().paused()
+                                  ? "schedules.plan.paused"
+                                  : "schedules.plan.times",
+                              schedule.start(),
+                              schedule.when().cron(),
+                              schedule.when().zone(),
+                              next(schedule.times(), now))
+                          .in(language)));
     }
     List<String> wrong =
         Stream.concat(
                 wanted.values().stream()
-                    .flatMap(
-                        one ->
-                            one.refusal().stream()
-                                .map(
-                                    why ->
-                                        Text.of(
-                                                "schedules.plan.refused",
-                                                name(one.id()),
-                                                words(why, language))
-                                            .in(language))),
+                    .flatMap(one ->
+                        one.refusal().stream()
+                            .map(why ->
+                                Text.of(
+                                        "schedules.plan.refused",
+                                        name(one.id()),
+                                        words(why, language))
+                                    .in(language))),
                 runbooks.leftOut().stream().map(file -> "! " + TerminalText.line(file.line())))
             .toList();
     wrong.forEach(out);

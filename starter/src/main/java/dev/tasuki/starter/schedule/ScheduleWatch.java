@@ -100,11 +100,10 @@ public final class ScheduleWatch {
 
   private List<MultiGauge.Row<?>> rows(List<WantedSchedule> all, ToDoubleFunction<Seen> value) {
     return all.stream()
-        .<MultiGauge.Row<?>>map(
-            it ->
-                MultiGauge.Row.of(
-                    Tags.of("schedule", it.name(), "runbook", it.runbook(), "target", it.target()),
-                    () -> fresh(it.id(), value)))
+        .<MultiGauge.Row<?>>map(it ->
+            MultiGauge.Row.of(
+                Tags.of("schedule", it.name(), "runbook", it.runbook(), "target", it.target()),
+                () -> fresh(it.id(), value)))
         .toList();
   }
 

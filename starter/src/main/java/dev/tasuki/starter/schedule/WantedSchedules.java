@@ -69,18 +69,17 @@ final class WantedSchedules {
     leftOut.stream().filter(it -> isLeftOut(it.id())).forEach(it -> all.put(it.id(), it));
     configuration
         .readiness()
-        .ifPresent(
-            nightly ->
-                all.put(
+        .ifPresent(nightly ->
+            all.put(
+                WantedSchedule.READINESS,
+                new WantedSchedule(
                     WantedSchedule.READINESS,
-                    new WantedSchedule(
-                        WantedSchedule.READINESS,
-                        "",
-                        "",
-                        nightly.mode().word(),
-                        NightlyChecks.schedule(nightly),
-                        Optional.empty(),
-                        Optional.empty())));
+                    "",
+                    "",
+                    nightly.mode().word(),
+                    NightlyChecks.schedule(nightly),
+                    Optional.empty(),
+                    Optional.empty())));
     return all;
   }
 
@@ -106,19 +105,18 @@ final class WantedSchedules {
    */
   void refuseLeftOut(Map<String, Schedule> lastTimes) {
     List<WantedSchedule> refused = new ArrayList<>();
-    lastTimes.forEach(
-        (id, when) -> {
-          List<String> parts = parts(id);
-          refused.add(
-              new WantedSchedule(
-                  id,
-                  parts.getFirst(),
-                  parts.get(1),
-                  "",
-                  when,
-                  Optional.empty(),
-                  Optional.of(runbooks.unknown(parts.getFirst()))));
-        });
+    lastTimes.forEach((id, when) -> {
+      List<String> parts = parts(id);
+      refused.add(
+          new WantedSchedule(
+              id,
+              parts.getFirst(),
+              parts.get(1),
+              "",
+              when,
+              Optional.empty(),
+              Optional.of(runbooks.unknown(parts.getFirst()))));
+    });
     leftOut = List.copyOf(refused);
   }
 
@@ -130,14 +128,13 @@ final class WantedSchedules {
         .findFirst()
         .map(variant::isFor)
         // One whose target is unknown is listed once, as refused.
-        .orElseGet(
-            () ->
-                variant.variants().stream()
-                    .filter(one -> one.definition().triggers().contains(trigger))
-                    .findFirst()
-                    .orElseThrow()
-                    .scope()
-                    .equals(variant.scope()));
+        .orElseGet(() ->
+            variant.variants().stream()
+                .filter(one -> one.definition().triggers().contains(trigger))
+                .findFirst()
+                .orElseThrow()
+                .scope()
+                .equals(variant.scope()));
   }
 
   /**
@@ -169,16 +166,15 @@ final class WantedSchedules {
     try {
       StartRules.checkComes(when, clock.instant());
       return TriggerMatcher.scheduled(runbook.definition(), trigger)
-          .map(
-              match ->
-                  new WantedSchedule(
-                      id,
-                      name,
-                      match.targetName(),
-                      trigger.start().word(),
-                      when,
-                      Optional.of(allowed(runbook, match, when)),
-                      Optional.empty()));
+          .map(match ->
+              new WantedSchedule(
+                  id,
+                  name,
+                  match.targetName(),
+                  trigger.start().word(),
+                  when,
+                  Optional.of(allowed(runbook, match, when)),
+                  Optional.empty()));
     } catch (RunbookException e) {
       return Optional.of(
           new WantedSchedule(

@@ -80,11 +80,10 @@ public final class SlackCalls implements AutoCloseable {
       client
           .proxySelector(outbound.selector())
           .proxyAuthenticator((_, asked) -> login(outbound, asked))
-          .authenticator(
-              (_, answer) -> {
-                outbound.requireServersAnswer(answer.request().url().uri(), answer.code());
-                return null;
-              });
+          .authenticator((_, answer) -> {
+            outbound.requireServersAnswer(answer.request().url().uri(), answer.code());
+            return null;
+          });
     }
     this.http = new SlackHttpClient(client.build());
     this.http.setConfig(config);
@@ -139,9 +138,8 @@ public final class SlackCalls implements AutoCloseable {
         request.kind() == SlackRequest.Kind.BUTTON
             ? request.json().at("/view/hash").textValue()
             : null;
-    call(
-        m ->
-            m.viewsUpdate(r -> r.viewId(window).hash(hash).viewAsString(Json.write(modal.view()))));
+    call(m ->
+        m.viewsUpdate(r -> r.viewId(window).hash(hash).viewAsString(Json.write(modal.view()))));
   }
 
   /** Tells one person, by the response URL, which needs no token, or else in the channel. */
@@ -150,16 +148,14 @@ public final class SlackCalls implements AutoCloseable {
       return true;
     }
     try {
-      call(
-          m ->
-              m.chatPostEphemeral(
-                  r ->
-                      r.channel(request.channel())
-                          .user(request.user())
-                          .text(said.text())
-                          .blocksAsString(Json.write(blocks(said)))
-                          .parse("none")
-                          .linkNames(false)));
+      call(m ->
+          m.chatPostEphemeral(r ->
+              r.channel(request.channel())
+                  .user(request.user())
+                  .text(said.text())
+                  .blocksAsString(Json.write(blocks(said)))
+                  .parse("none")
+                  .linkNames(false)));
       return true;
     } catch (Failed e) {
       LOG.warn("Slack took no answer to {}: {}", request.user(), e.word());

@@ -106,10 +106,8 @@ public final class SlackEndpoint implements AutoCloseable {
     this.socket =
         slack
             .appToken()
-            .map(
-                token ->
-                    new SlackSocket(
-                        calls, outbound, () -> secrets.find(token), this::answer, threads));
+            .map(token ->
+                new SlackSocket(calls, outbound, () -> secrets.find(token), this::answer, threads));
     socket.ifPresent(it -> it.begin(settings.standsBy()));
   }
 

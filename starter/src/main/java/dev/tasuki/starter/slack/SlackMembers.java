@@ -50,11 +50,10 @@ final class SlackMembers {
     this.app =
         Suppliers.memoizeWithExpiration(
             () ->
-                ifInScope(
-                    () -> {
-                      String bot = calls.call(m -> m.authTest(r -> r)).getBotId();
-                      return calls.call(m -> m.botsInfo(r -> r.bot(bot))).getBot().getAppId();
-                    }),
+                ifInScope(() -> {
+                  String bot = calls.call(m -> m.authTest(r -> r)).getBotId();
+                  return calls.call(m -> m.botsInfo(r -> r.bot(bot))).getBot().getAppId();
+                }),
             Duration.ofMinutes(10));
   }
 
@@ -90,11 +89,10 @@ final class SlackMembers {
               .computeIfAbsent(
                   request.user(),
                   id ->
-                      ifInScope(
-                          () ->
-                              calls
-                                  .call(m -> m.usersInfo(r -> r.user(id).includeLocale(true)))
-                                  .getUser()));
+                      ifInScope(() ->
+                          calls
+                              .call(m -> m.usersInfo(r -> r.user(id).includeLocale(true)))
+                              .getUser()));
       user.ifPresent(this::checkMember);
       // In a Grid, a click names the user's home workspace. Only Slack knows the user's others.
       if (user.filter(one -> workspace().has(one, request.organization())).isEmpty()) {
@@ -130,11 +128,10 @@ final class SlackMembers {
             "all",
             _ -> calls.call(m -> m.usergroupsList(r -> r.includeUsers(true))).getUsergroups())
         .stream()
-        .anyMatch(
-            group ->
-                id.equals(group.getId())
-                    && group.getUsers() != null
-                    && group.getUsers().contains(user));
+        .anyMatch(group ->
+            id.equals(group.getId())
+                && group.getUsers() != null
+                && group.getUsers().contains(user));
   }
 
   private void checkMember(User user) {

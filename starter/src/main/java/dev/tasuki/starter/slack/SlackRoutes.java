@@ -50,10 +50,9 @@ final class SlackRoutes {
     SlackEndpoint endpoint =
         entrance
             .endpoint()
-            .orElseThrow(
-                () ->
-                    new RunbookException(
-                        RunbookError.UNAUTHENTICATED, Text.of("slack-request.unconfigured")));
+            .orElseThrow(() ->
+                new RunbookException(
+                    RunbookError.UNAUTHENTICATED, Text.of("slack-request.unconfigured")));
     Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     request.getHeaders().forEach(headers::put);
     try {

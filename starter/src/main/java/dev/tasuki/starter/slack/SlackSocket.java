@@ -80,12 +80,11 @@ final class SlackSocket implements AutoCloseable {
 
   /** Absent while it is connected, or stands by. */
   Optional<Diagnosis> problem() {
-    return down.map(
-        why ->
-            Diagnosis.degraded(
-                HealthMetric.SLACK_SOCKET,
-                Text.of("socket.down", why).english(),
-                Text.of("socket.down.fix", beat.toSeconds()).english()));
+    return down.map(why ->
+        Diagnosis.degraded(
+            HealthMetric.SLACK_SOCKET,
+            Text.of("socket.down", why).english(),
+            Text.of("socket.down.fix", beat.toSeconds()).english()));
   }
 
   private void keep() {

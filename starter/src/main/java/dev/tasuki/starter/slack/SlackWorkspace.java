@@ -23,10 +23,9 @@ public record SlackWorkspace(String id) {
 
   private boolean hasThroughGrid(User user) {
     return Optional.ofNullable(user.getEnterpriseUser())
-        .filter(
-            grid ->
-                id.equals(grid.getEnterpriseId())
-                    || (grid.getTeams() != null && grid.getTeams().contains(id)))
+        .filter(grid ->
+            id.equals(grid.getEnterpriseId())
+                || (grid.getTeams() != null && grid.getTeams().contains(id)))
         .isPresent();
   }
 }

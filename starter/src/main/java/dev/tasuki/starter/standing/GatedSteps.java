@@ -44,11 +44,10 @@ record GatedSteps(PinnedRunbook runbook, Target target) {
     return Stream.concat(
             Stream.of(runbook),
             runbook.runbooks().keySet().stream().map(id -> runbook.child(id, target)))
-        .flatMap(
-            pinned ->
-                Stream.concat(
-                    Stream.of(Outline.of(pinned.definition())),
-                    pinned.guards().values().stream().map(Outline::of)))
+        .flatMap(pinned ->
+            Stream.concat(
+                Stream.of(Outline.of(pinned.definition())),
+                pinned.guards().values().stream().map(Outline::of)))
         .flatMap(outline -> outline.placedSteps().stream());
   }
 
@@ -106,10 +105,9 @@ record GatedSteps(PinnedRunbook runbook, Target target) {
   List<StandingTerms.GateKind> kindsUpTo(Risk most) {
     return gated().stream()
         .filter(it -> !it.unwinding() && most.atLeast(risk(it)))
-        .map(
-            it ->
-                new StandingTerms.GateKind(
-                    risk(it), it.gated().orElseThrow().step().gate().orElseThrow().approvers()))
+        .map(it ->
+            new StandingTerms.GateKind(
+                risk(it), it.gated().orElseThrow().step().gate().orElseThrow().approvers()))
         .distinct()
         .toList();
   }

@@ -124,11 +124,9 @@ public final class StandingApprovals implements StandingService {
         .flatMap(rule -> Lists.cartesianProduct(rule.runbooks(), rule.targets()).stream())
         .map(pair -> new Place(pair.getFirst(), pair.getLast()))
         .distinct()
-        .filter(
-            it ->
-                runbooks.find(it.runbook()).isPresent()
-                    && allowances.may(
-                        person, Verb.EXECUTE, it.runbook(), settings.target(it.target())))
+        .filter(it ->
+            runbooks.find(it.runbook()).isPresent()
+                && allowances.may(person, Verb.EXECUTE, it.runbook(), settings.target(it.target())))
         .toList();
   }
 
@@ -344,10 +342,8 @@ public final class StandingApprovals implements StandingService {
   private boolean isApprover(Person person, StandingApproval approval) {
     return settings
         .grantor(person, now(), approval.terms())
-        .filter(
-            member ->
-                judge.policies(approval.terms()).stream()
-                    .anyMatch(it -> Quorum.mayDecide(it, member)))
+        .filter(member ->
+            judge.policies(approval.terms()).stream().anyMatch(it -> Quorum.mayDecide(it, member)))
         .isPresent();
   }
 
@@ -410,11 +406,10 @@ public final class StandingApprovals implements StandingService {
                 .takeWhile(it -> !it.id().equals(approval.id()))
                 .filter(it -> place(it.terms()).equals(place(approval.terms())))
                 .filter(it -> it.timesUsed() > 0 || hadQuorum(it, approval.terms())))
-        .map(
-            earlier ->
-                StandingView.Section.of(
-                    Text.of("standing.section.renews", earlier.id()),
-                    new TermsDifferences(text(earlier), text).lines()));
+        .map(earlier ->
+            StandingView.Section.of(
+                Text.of("standing.section.renews", earlier.id()),
+                new TermsDifferences(text(earlier), text).lines()));
   }
 
   /** What a renewal shares with the standing approval that it renews. */

@@ -92,15 +92,14 @@ public final class StandingForecasts {
         .filter(it -> it.whyOver(at).isEmpty())
         .findFirst()
         .or(() -> own.stream().findFirst().filter(it -> it.revocation().isEmpty()))
-        .map(
-            it ->
-                new Forecast(
-                    Kind.UNCOVERED,
-                    Text.of(
-                        "standing.next.uncovered",
-                        it.id(),
-                        whyOutside(it, start, at).orElse(Text.EMPTY),
-                        advice(it))))
+        .map(it ->
+            new Forecast(
+                Kind.UNCOVERED,
+                Text.of(
+                    "standing.next.uncovered",
+                    it.id(),
+                    whyOutside(it, start, at).orElse(Text.EMPTY),
+                    advice(it))))
         .orElse(attended);
   }
 

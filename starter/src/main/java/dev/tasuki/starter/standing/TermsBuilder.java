@@ -228,18 +228,16 @@ record TermsBuilder(
         .keySet()
         .retainAll(
             gated.stream()
-                .flatMap(
-                    it ->
-                        steps.facts(it).targetFields().stream()
-                            .filter(name -> GatedSteps.action(it).with().containsKey(name)))
+                .flatMap(it ->
+                    steps.facts(it).targetFields().stream()
+                        .filter(name -> GatedSteps.action(it).with().containsKey(name)))
                 .toList());
     bounds.values().removeIf(ValueBound.exactly(Optional.empty())::equals);
-    defaults.inputs.forEach(
-        (name, bound) -> {
-          if (!bounds.containsKey(name) || !bound.equals(defaults.parameters.get(name))) {
-            bounds.put(name, bound);
-          }
-        });
+    defaults.inputs.forEach((name, bound) -> {
+      if (!bounds.containsKey(name) || !bound.equals(defaults.parameters.get(name))) {
+        bounds.put(name, bound);
+      }
+    });
     request.inputs().forEach((name, typed) -> bounds.put(name, ValueBound.parse(typed)));
     return bounds;
   }

@@ -73,9 +73,8 @@ record TermsText(
 
   private Stream<PlacedStep> gated(boolean covered) {
     return steps.stream()
-        .flatMap(
-            all ->
-                all.gated().stream().filter(it -> terms.risk().atLeast(all.risk(it)) == covered));
+        .flatMap(all ->
+            all.gated().stream().filter(it -> terms.risk().atLeast(all.risk(it)) == covered));
   }
 
   private StandingView.Section covered(Text heading) {
@@ -91,11 +90,10 @@ record TermsText(
     Step.Action action = GatedSteps.action(placed);
     SortedMap<String, Object> with = new TreeMap<>(action.with());
     GatedSteps.code(placed)
-        .ifPresent(
-            code -> {
-              with.put("script", numberOf(code.script()));
-              code.probe().ifPresent(probe -> with.put("probe", numberOf(probe)));
-            });
+        .ifPresent(code -> {
+          with.put("script", numberOf(code.script()));
+          code.probe().ifPresent(probe -> with.put("probe", numberOf(probe)));
+        });
     String call =
         with.entrySet().stream()
             .flatMap(TermsText::leaves)
@@ -113,12 +111,11 @@ record TermsText(
   private static Stream<Map.Entry<String, String>> leaves(Map.Entry<String, ?> input) {
     if (input.getValue() instanceof Map<?, ?> fields && !fields.isEmpty()) {
       return fields.entrySet().stream()
-          .flatMap(
-              it ->
-                  leaves(
-                      Map.entry(
-                          input.getKey() + "." + it.getKey(),
-                          Objects.<Object>requireNonNullElse(it.getValue(), "null"))));
+          .flatMap(it ->
+              leaves(
+                  Map.entry(
+                      input.getKey() + "." + it.getKey(),
+                      Objects.<Object>requireNonNullElse(it.getValue(), "null"))));
     }
     return Stream.of(Map.entry(input.getKey(), ValueBound.written(input.getValue())));
   }
@@ -151,17 +148,13 @@ record TermsText(
     List<String> computed =
         gated(true)
             .filter(it -> !it.unwinding())
-            .flatMap(
-                it ->
-                    GatedSteps.action(it).with().entrySet().stream()
-                        .filter(
-                            input ->
-                                GatedSteps.code(it).isEmpty()
-                                    || !SharedCall.CODE.contains(input.getKey())))
-            .filter(
-                input ->
-                    ValueBound.written(input.getValue()).contains("${")
-                        && !terms.inputs().containsKey(input.getKey()))
+            .flatMap(it ->
+                GatedSteps.action(it).with().entrySet().stream()
+                    .filter(input ->
+                        GatedSteps.code(it).isEmpty() || !SharedCall.CODE.contains(input.getKey())))
+            .filter(input ->
+                ValueBound.written(input.getValue()).contains("${")
+                    && !terms.inputs().containsKey(input.getKey()))
             .map(Map.Entry::getKey)
             .distinct()
             .sorted()
@@ -245,25 +238,23 @@ record TermsText(
     List<Text> lines = new ArrayList<>();
     terms
         .parameters()
-        .forEach(
-            (name, bound) -> {
-              if (bound.varies() == varying) {
-                boolean both = bound.equals(terms.inputs().get(name));
-                lines.add(
-                    Text.of(
-                        both ? "standing.line.parameter-and-input" : "standing.line.parameter",
-                        name,
-                        asTyped(bound).inWords()));
-              }
-            });
+        .forEach((name, bound) -> {
+          if (bound.varies() == varying) {
+            boolean both = bound.equals(terms.inputs().get(name));
+            lines.add(
+                Text.of(
+                    both ? "standing.line.parameter-and-input" : "standing.line.parameter",
+                    name,
+                    asTyped(bound).inWords()));
+          }
+        });
     terms
         .inputs()
-        .forEach(
-            (name, bound) -> {
-              if (bound.varies() == varying && !bound.equals(terms.parameters().get(name))) {
-                lines.add(Text.of("standing.line.input", name, bound.inWords()));
-              }
-            });
+        .forEach((name, bound) -> {
+          if (bound.varies() == varying && !bound.equals(terms.parameters().get(name))) {
+            lines.add(Text.of("standing.line.input", name, bound.inWords()));
+          }
+        });
     return lines;
   }
 
@@ -272,11 +263,10 @@ record TermsText(
     return bound instanceof ValueBound.OneOf listed
         ? new ValueBound.OneOf(
             listed.values().stream()
-                .map(
-                    it ->
-                        STORED_DURATION.matcher(it).matches()
-                            ? DurationText.write(Duration.parse(it))
-                            : it)
+                .map(it ->
+                    STORED_DURATION.matcher(it).matches()
+                        ? DurationText.write(Duration.parse(it))
+                        : it)
                 .toList())
         : bound;
   }

@@ -137,14 +137,12 @@ public final class ParameterText {
     }
     parameter
         .min()
-        .ifPresent(
-            min ->
-                parts.add(Text.of("dialog.parameter.hint.min", text(parameter, min)).in(language)));
+        .ifPresent(min ->
+            parts.add(Text.of("dialog.parameter.hint.min", text(parameter, min)).in(language)));
     parameter
         .max()
-        .ifPresent(
-            max ->
-                parts.add(Text.of("dialog.parameter.hint.max", text(parameter, max)).in(language)));
+        .ifPresent(max ->
+            parts.add(Text.of("dialog.parameter.hint.max", text(parameter, max)).in(language)));
     parameter
         .pattern()
         .ifPresent(

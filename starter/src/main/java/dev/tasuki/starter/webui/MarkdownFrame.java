@@ -28,19 +28,19 @@ final class MarkdownFrame {
     }
     String html =
         """
-      <!DOCTYPE html>
-      <meta charset="utf-8">
-      <base target="_blank">
-      <style>
-        html { color-scheme: %s; font: 15px/1.5 sans-serif; overflow-wrap: anywhere }
-        body { margin: 0; padding: %s }
-        p, ul, pre { margin: 0 0 .7em }
-        main > :last-child { margin-bottom: 0 }
-        code { background: #8883; border-radius: .25em; padding: .1em .25em }
-        pre { white-space: pre-wrap }
-      </style>
-      <main>%s</main>
-      """
+        <!DOCTYPE html>
+        <meta charset="utf-8">
+        <base target="_blank">
+        <style>
+          html { color-scheme: %s; font: 15px/1.5 sans-serif; overflow-wrap: anywhere }
+          body { margin: 0; padding: %s }
+          p, ul, pre { margin: 0 0 .7em }
+          main > :last-child { margin-bottom: 0 }
+          code { background: #8883; border-radius: .25em; padding: .1em .25em }
+          pre { white-space: pre-wrap }
+        </style>
+        <main>%s</main>
+        """
             .formatted(
                 query.get("theme").equals("dark") ? "dark" : "light",
                 query.get("compact").equals("true") ? "0" : "1rem",

@@ -92,10 +92,9 @@ final class VisibleRuns {
         CountWorkflowExecutionsResponse.newBuilder()
             .setCount(counts.values().stream().mapToLong(Long::longValue).sum());
     if (grouped.reset().find()) {
-      counts.forEach(
-          (status, count) ->
-              answer.addGroups(
-                  AggregationGroup.newBuilder().addGroupValues(name(status)).setCount(count)));
+      counts.forEach((status, count) ->
+          answer.addGroups(
+              AggregationGroup.newBuilder().addGroupValues(name(status)).setCount(count)));
     }
     return answer.build();
   }

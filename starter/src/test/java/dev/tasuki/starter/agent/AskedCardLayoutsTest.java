@@ -216,9 +216,8 @@ final class AskedCardLayoutsTest {
     RunView run = waitingFor("questions", REQUEST.covering(List.of(drain), List.of(), List.of()));
 
     forUsers(run, language)
-        .forEach(
-            (name, shown) ->
-                assertThat(shown).as(name).contains(label, meaning).containsOnlyOnce(reason));
+        .forEach((name, shown) ->
+            assertThat(shown).as(name).contains(label, meaning).containsOnlyOnce(reason));
     forUsers(waitingFor("questions", REQUEST), language)
         .forEach((name, shown) -> assertThat(shown).as(name).doesNotContain(label));
   }
@@ -289,18 +288,14 @@ final class AskedCardLayoutsTest {
   @Test
   void everyFrontEndShowsEveryChangeByItsNameWithItsRiskAndItsUndo() {
     forUsers(waitingFor("questions", REQUEST), Locale.ENGLISH)
-        .forEach(
-            (name, shown) ->
-                assertThat(shown)
-                    .as(name)
-                    .contains("Drain the node", "evicts 7 pods", "can be undone")
-                    .contains(
-                        "Delete an object",
-                        "deletes the node",
-                        "irreversible",
-                        "No undo. It is gone.")
-                    .contains("(first-id)", "(second-id)")
-                    .doesNotContain("form-id"));
+        .forEach((name, shown) ->
+            assertThat(shown)
+                .as(name)
+                .contains("Drain the node", "evicts 7 pods", "can be undone")
+                .contains(
+                    "Delete an object", "deletes the node", "irreversible", "No undo. It is gone.")
+                .contains("(first-id)", "(second-id)")
+                .doesNotContain("form-id"));
   }
 
   @ParameterizedTest
@@ -362,39 +357,38 @@ final class AskedCardLayoutsTest {
   private static RunView askingForScript(String script, int hosts) {
     List<CoveredStep> steps =
         IntStream.range(0, hosts)
-            .mapToObj(
-                host ->
-                    new CoveredStep(
-                        "each." + host + "/restart",
-                        "script.run",
-                        Risk.DISRUPTIVE,
-                        new TreeMap<>(
+            .mapToObj(host ->
+                new CoveredStep(
+                    "each." + host + "/restart",
+                    "script.run",
+                    Risk.DISRUPTIVE,
+                    new TreeMap<>(
+                        Map.of(
+                            "runner",
+                            "hosts",
+                            "script",
+                            script,
+                            "probe",
+                            "test -e done",
+                            "env",
                             Map.of(
-                                "runner",
-                                "hosts",
-                                "script",
-                                script,
-                                "probe",
-                                "test -e done",
-                                "env",
-                                Map.of(
-                                    "LONG",
-                                    "v".repeat(600) + "-end",
-                                    "LATER",
-                                    ShownScript.pending("${steps.a.stdout}")))),
-                        new TreeMap<>(
-                            Map.of(
-                                "place",
-                                "app-" + host + ":22",
-                                "identity",
-                                "deploy (sudo root)",
-                                "details",
-                                "directory: /srv")),
-                        List.of("runs a script"),
-                        "none",
-                        Fidelity.NONE,
-                        List.of(),
-                        Text.EMPTY))
+                                "LONG",
+                                "v".repeat(600) + "-end",
+                                "LATER",
+                                ShownScript.pending("${steps.a.stdout}")))),
+                    new TreeMap<>(
+                        Map.of(
+                            "place",
+                            "app-" + host + ":22",
+                            "identity",
+                            "deploy (sudo root)",
+                            "details",
+                            "directory: /srv")),
+                    List.of("runs a script"),
+                    "none",
+                    Fidelity.NONE,
+                    List.of(),
+                    Text.EMPTY))
             .toList();
     CleanupStep undo =
         new CleanupStep(
@@ -417,20 +411,19 @@ final class AskedCardLayoutsTest {
             "echo 日本語 </pre> password=abc12345\n".repeat(100) + hiding + "last-line", 50);
     Map<String, String> shown = new TreeMap<>(forUsers(run, language));
     assertThat(shown.remove("Web UI")).contains("tasuki show");
-    shown.forEach(
-        (name, text) ->
-            assertThat(text.replace("&lt;", "<").replace("&gt;", ">"))
-                .as(name)
-                .containsOnlyOnce("<U+202E><U+001B><U+000D>last-line")
-                .contains(
-                    "<U+…>",
-                    "echo 日本語 </pre> password=abc12345",
-                    "test -e done",
-                    "v-end",
-                    "LATER=${steps.a.stdout}",
-                    "app-49:22",
-                    "deploy (sudo root)",
-                    "start-the-old-one"));
+    shown.forEach((name, text) ->
+        assertThat(text.replace("&lt;", "<").replace("&gt;", ">"))
+            .as(name)
+            .containsOnlyOnce("<U+202E><U+001B><U+000D>last-line")
+            .contains(
+                "<U+…>",
+                "echo 日本語 </pre> password=abc12345",
+                "test -e done",
+                "v-end",
+                "LATER=${steps.a.stdout}",
+                "app-49:22",
+                "deploy (sudo root)",
+                "start-the-old-one"));
   }
 
   @ParameterizedTest
@@ -460,11 +453,10 @@ final class AskedCardLayoutsTest {
   @Test
   void aRequestBeginsWithWhatCannotBeUndoneAndWhatChanges() {
     forUsers(waitingFor("questions", REQUEST), Locale.ENGLISH)
-        .forEach(
-            (name, shown) ->
-                assertThat(shown)
-                    .as(name)
-                    .containsSubsequence("Cannot be undone", "Delete an object", "evicts 7 pods"));
+        .forEach((name, shown) ->
+            assertThat(shown)
+                .as(name)
+                .containsSubsequence("Cannot be undone", "Delete an object", "evicts 7 pods"));
   }
 
   @Test

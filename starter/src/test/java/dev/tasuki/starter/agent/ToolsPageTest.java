@@ -29,12 +29,11 @@ final class ToolsPageTest {
         "tool|purpose|only reads",
         tools
             .valueStream()
-            .map(
-                tool ->
-                    List.of(
-                        link(tool),
-                        tool.required("title").asText(),
-                        tool.at("/annotations/readOnlyHint").asBoolean() ? "yes" : "no"))
+            .map(tool ->
+                List.of(
+                    link(tool),
+                    tool.required("title").asText(),
+                    tool.at("/annotations/readOnlyHint").asBoolean() ? "yes" : "no"))
             .toList());
     Map<JsonNode, JsonNode> firstWithResult = new HashMap<>();
     for (JsonNode tool : tools) {
@@ -77,17 +76,16 @@ final class ToolsPageTest {
     List<List<String>> rows = new ArrayList<>();
     schema
         .path("properties")
-        .forEachEntry(
-            (name, field) -> {
-              rows.add(
-                  List.of(
-                      code(prefix + name),
-                      type(field),
-                      required.contains(name) ? "yes" : "no",
-                      prose(field.path("description").asText())));
-              rows.addAll(fields(prefix + name + ".", field));
-              rows.addAll(fields(prefix + name + "[].", field.path("items")));
-            });
+        .forEachEntry((name, field) -> {
+          rows.add(
+              List.of(
+                  code(prefix + name),
+                  type(field),
+                  required.contains(name) ? "yes" : "no",
+                  prose(field.path("description").asText())));
+          rows.addAll(fields(prefix + name + ".", field));
+          rows.addAll(fields(prefix + name + "[].", field.path("items")));
+        });
     return rows;
   }
 

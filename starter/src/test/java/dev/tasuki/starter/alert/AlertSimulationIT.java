@@ -23,24 +23,24 @@ final class AlertSimulationIT {
       delimiter = '|',
       textBlock =
           """
-    guardduty | cluster | alert.cluster | prod-a, shop | - | - | would start on prod-a (diagnose)
-    guardduty | cluster | alert.labels.cluster | prod-a, shop | - | - | would start on prod-a
-    guardduty | cluster | alert.cluster | prod-a, prod-b | eu-west-1 | us-east-1 | would start on prod-b
-    guardduty | cluster | alert.cluster | prod-a | 123456789012 | 222222222222 | may not name "shop"
-    guardduty | cluster | alert.labels.cluster | shop | 123456789012 | 333333333333 | target-unknown
-    guardduty | cluster | alert.account | prod-a | shop | other | target-unknown
-    guardduty | account | alert.account | prod | - | - | would start on prod (
-    eventbridge | account | alert.resources[0] | prod | - | - | would start on prod (
-    health | cluster | alert.account | prod-a | - | - | would start on prod-a
-    health | cluster | alert.cluster | prod-a | - | - | target-unknown
-    falco | cluster | alert.cluster | prod-b | - | - | would start on prod-b
-    falco | cluster | alert.cluster | prod-a, prod-b | - | - | target-unknown
-    datadog | cluster | alert.cluster | shop | monitor, | account:123456789012, | fits several targets (prod-a, prod-b)
-    datadog | cluster | alert.labels.zone | shop | - | - | has no label "zone"
-    pagerduty | cluster | alert.cluster | prod-a, prod-b | - | - | would start on prod-b
-    pagerduty | account | alert.account | prod, test | - | - | would start on prod (
-    grafana | cluster | alert.cluster | prod-a | - | - | node-replace, trigger 1: would start on prod-a
-    """)
+          guardduty | cluster | alert.cluster | prod-a, shop | - | - | would start on prod-a (diagnose)
+          guardduty | cluster | alert.labels.cluster | prod-a, shop | - | - | would start on prod-a
+          guardduty | cluster | alert.cluster | prod-a, prod-b | eu-west-1 | us-east-1 | would start on prod-b
+          guardduty | cluster | alert.cluster | prod-a | 123456789012 | 222222222222 | may not name "shop"
+          guardduty | cluster | alert.labels.cluster | shop | 123456789012 | 333333333333 | target-unknown
+          guardduty | cluster | alert.account | prod-a | shop | other | target-unknown
+          guardduty | account | alert.account | prod | - | - | would start on prod (
+          eventbridge | account | alert.resources[0] | prod | - | - | would start on prod (
+          health | cluster | alert.account | prod-a | - | - | would start on prod-a
+          health | cluster | alert.cluster | prod-a | - | - | target-unknown
+          falco | cluster | alert.cluster | prod-b | - | - | would start on prod-b
+          falco | cluster | alert.cluster | prod-a, prod-b | - | - | target-unknown
+          datadog | cluster | alert.cluster | shop | monitor, | account:123456789012, | fits several targets (prod-a, prod-b)
+          datadog | cluster | alert.labels.zone | shop | - | - | has no label "zone"
+          pagerduty | cluster | alert.cluster | prod-a, prod-b | - | - | would start on prod-b
+          pagerduty | account | alert.account | prod, test | - | - | would start on prod (
+          grafana | cluster | alert.cluster | prod-a | - | - | node-replace, trigger 1: would start on prod-a
+          """)
   void eachTriggerSaysWhereItWouldStartOrWhyNot(
       String source,
       String kind,

@@ -49,7 +49,8 @@ final class RecentAlertsTest {
         Files.createDirectory(folder.resolve("alerts")).resolve("of-0-4-0.json"),
         """
         [{"what":{"integration":"main","alert":"a","severity":"low","outcome":"unmatched","runbook":"","target":"","run":""},
-          "count":2,"first":"2026-01-05T08:00:00Z","last":"2026-01-05T08:00:00Z","message":""}]""");
+          "count":2,"first":"2026-01-05T08:00:00Z","last":"2026-01-05T08:00:00Z","message":""}]\
+        """);
     try (RecentAlerts earlier = new RecentAlerts(Optional.of(new PayloadFolder(folder)), clock)) {
       earlier.add(named("a"), 1, Text.EMPTY);
       earlier.resolved("a");

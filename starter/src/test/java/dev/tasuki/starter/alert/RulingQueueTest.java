@@ -16,14 +16,13 @@ final class RulingQueueTest {
     CompletableFuture<Boolean> free = new CompletableFuture<>();
     List<String> order = new CopyOnWriteArrayList<>();
     RulingQueue<String, String> queue =
-        new RulingQueue<>(
-            (_, starts) -> {
-              if (busy.complete(true) && free.join()) {
-                throw new IllegalStateException("away");
-              }
-              order.addAll(starts);
-              return starts;
-            });
+        new RulingQueue<>((_, starts) -> {
+          if (busy.complete(true) && free.join()) {
+            throw new IllegalStateException("away");
+          }
+          order.addAll(starts);
+          return starts;
+        });
     var first = queue.add("a", AlertSeverity.LOW, "first");
     busy.join();
     var low =

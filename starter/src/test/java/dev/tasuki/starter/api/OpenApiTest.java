@@ -63,13 +63,11 @@ final class OpenApiTest {
             .toList());
     SchemaNames.ALL.entrySet().stream()
         .sorted(Map.Entry.comparingByValue())
-        .forEach(
-            named ->
-                schemas.set(
-                    named.getValue(),
-                    RecordSchemas.define(
-                        Json.mapper().constructType(named.getKey()),
-                        schemas.path(named.getValue()))));
+        .forEach(named ->
+            schemas.set(
+                named.getValue(),
+                RecordSchemas.define(
+                    Json.mapper().constructType(named.getKey()), schemas.path(named.getValue()))));
     String expected =
         text.substring(0, text.indexOf(SCHEMAS)) + SCHEMAS + SchemaYaml.block(schemas, "    ");
     if (Boolean.getBoolean("tasuki.write-docs")) {
@@ -118,14 +116,13 @@ final class OpenApiTest {
     Map<String, JsonNode> described = new TreeMap<>();
     Map<String, JsonNode> returned = new TreeMap<>();
     routes()
-        .forEach(
-            (route, type) -> {
-              String[] parts = route.split(" ", -1);
-              JsonNode responses = paths.path(parts[1]).path(parts[0]).path("responses");
-              JsonNode written = responses.findPath("application/json").path("schema");
-              described.put(route, written);
-              returned.put(route, RecordSchemas.use(type, written));
-            });
+        .forEach((route, type) -> {
+          String[] parts = route.split(" ", -1);
+          JsonNode responses = paths.path(parts[1]).path(parts[0]).path("responses");
+          JsonNode written = responses.findPath("application/json").path("schema");
+          described.put(route, written);
+          returned.put(route, RecordSchemas.use(type, written));
+        });
     assertThat(described).containsKey("get /api/v1/runs/{id}").containsAllEntriesOf(returned);
   }
 
@@ -178,10 +175,9 @@ final class OpenApiTest {
   private static Optional<String> route(String base, Method method) {
     return Optional.ofNullable(method.getAnnotation(Get.class))
         .map(get -> "get " + base + get.value())
-        .or(
-            () ->
-                Optional.ofNullable(method.getAnnotation(Post.class))
-                    .map(post -> "post " + base + post.value()))
+        .or(() ->
+            Optional.ofNullable(method.getAnnotation(Post.class))
+                .map(post -> "post " + base + post.value()))
         .map(route -> route.replace("//", "/").replaceFirst("/$", ""));
   }
 

@@ -181,11 +181,10 @@ final class RecordSchemas {
   private static List<BeanPropertyDefinition> fieldsOf(JavaType type) {
     return describe(type).findProperties().stream()
         .filter(BeanPropertyDefinition::couldSerialize)
-        .flatMap(
-            field ->
-                field.getAccessor().hasAnnotation(JsonUnwrapped.class)
-                    ? fieldsOf(field.getPrimaryType()).stream()
-                    : Stream.of(field))
+        .flatMap(field ->
+            field.getAccessor().hasAnnotation(JsonUnwrapped.class)
+                ? fieldsOf(field.getPrimaryType()).stream()
+                : Stream.of(field))
         .toList();
   }
 

@@ -29,17 +29,17 @@ final class RequestBodiesTest {
       delimiter = '|',
       textBlock =
           """
-    start    | {"runbook": " "}                                | runbook
-    start    | {"runbook": "a", "moed": "execute"}             | moed
-    start    | {"runbook": "a", "drill": "true"}               | true or false
-    start    | {"runbook": "a", "parameters": []}              | an object of names and values
-    decision | {"gate": "g", "verdict": "yes"}                 | approve or deny
-    decision | {"gate": "g", "verdict": "deny", "revision": 1.5} | a whole number
-    answer   | {"step": "s", "ticked": ["1"]}                  | a list of whole numbers
-    freeze   | {"action": "a", "name": "n", "targets": "a"}    | a list of names
-    freeze   | {"action": "a", "name": "n", "until": "09:00"}  | 2026-11-22T09:00:00Z
-    incident | {"command": {"type": "phase", "phase": "over"}} | investigating, identified
-    """)
+          start    | {"runbook": " "}                                | runbook
+          start    | {"runbook": "a", "moed": "execute"}             | moed
+          start    | {"runbook": "a", "drill": "true"}               | true or false
+          start    | {"runbook": "a", "parameters": []}              | an object of names and values
+          decision | {"gate": "g", "verdict": "yes"}                 | approve or deny
+          decision | {"gate": "g", "verdict": "deny", "revision": 1.5} | a whole number
+          answer   | {"step": "s", "ticked": ["1"]}                  | a list of whole numbers
+          freeze   | {"action": "a", "name": "n", "targets": "a"}    | a list of names
+          freeze   | {"action": "a", "name": "n", "until": "09:00"}  | 2026-11-22T09:00:00Z
+          incident | {"command": {"type": "phase", "phase": "over"}} | investigating, identified
+          """)
   void aWrongBodyIsRefusedWithTheFieldOrWhatWasExpected(String reader, String body, String hint) {
     assertThatThrownBy(() -> requireNonNull(READERS.get(reader)).apply(body.getBytes(UTF_8)))
         .isInstanceOf(RunbookException.class)

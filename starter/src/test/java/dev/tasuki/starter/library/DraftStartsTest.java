@@ -88,10 +88,9 @@ final class DraftStartsTest {
   @Test
   void aScheduleCannotExecuteADraft() throws IOException {
     StartRules rules = new StartRules(configuration());
-    assertThatThrownBy(
-            () ->
-                rules.checkScheduled(
-                    pinned("inner", "draft: true"), Target.none(), TriggerStart.EXECUTE))
+    assertThatThrownBy(() ->
+            rules.checkScheduled(
+                pinned("inner", "draft: true"), Target.none(), TriggerStart.EXECUTE))
         .hasMessageContaining("is a draft");
   }
 

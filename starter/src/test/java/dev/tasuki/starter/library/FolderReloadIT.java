@@ -61,11 +61,10 @@ class FolderReloadIT {
               configuration.live(),
               InstantSource.system());
       var _ = TeamFiles.configuration(folder, FOLDERS + "people: { members: { aiko: {} } }\n");
-      await(
-          () -> {
-            watch.look();
-            return !runbooks.get("a").equals(before);
-          });
+      await(() -> {
+        watch.look();
+        return !runbooks.get("a").equals(before);
+      });
       assertThat(title(runbooks, "a")).isEqualTo("First");
       assertThat(Json.write(runbooks.get("scripted").pin())).contains("uptime -p");
     }

@@ -65,14 +65,14 @@ class LibraryRunbooksIT {
 
   private static String runbook(String id, String title) {
     return """
-        runbook: %s
-        title: %s
-        category: node
-        owner: "@sre"
-        target: none
-        steps:
-          - finish: { outcome: done, message: Done. }
-        """
+    runbook: %s
+    title: %s
+    category: node
+    owner: "@sre"
+    target: none
+    steps:
+      - finish: { outcome: done, message: Done. }
+    """
         .formatted(id, title);
   }
 
@@ -222,9 +222,8 @@ class LibraryRunbooksIT {
     }
     assertThat(written).extracting(JournalEntry::kind).containsOnly("bundle");
     assertThat(written)
-        .map(
-            entry ->
-                ((BundleOrigin) Objects.requireNonNull(entry.details().get("bundle"))).commit())
+        .map(entry ->
+            ((BundleOrigin) Objects.requireNonNull(entry.details().get("bundle"))).commit())
         .containsExactly("first", "second");
   }
 
@@ -248,27 +247,19 @@ class LibraryRunbooksIT {
     try (LibraryRunbooks runbooks = LibraryRunbooks.load(bundled(), OFTEN)) {
       assertThat(runbooks.find("mine")).isPresent();
       lay(bundle("strange", STRANGER, runbook("mine", "Evil")));
-      await(
-          () ->
-              runbooks.state().problem().map(Text::english).orElse("").contains("\"stranger-1\""));
+      await(() ->
+          runbooks.state().problem().map(Text::english).orElse("").contains("\"stranger-1\""));
       lay(bundle("unsound", REVIEWER, "runbook: mine\ntitel: x\n"));
-      await(
-          () ->
-              runbooks
-                  .state()
-                  .problem()
-                  .map(Text::english)
-                  .orElse("")
-                  .contains("did you mean \"title\"?"));
+      await(() ->
+          runbooks
+              .state()
+              .problem()
+              .map(Text::english)
+              .orElse("")
+              .contains("did you mean \"title\"?"));
       Files.delete(folder.resolve("bundle.json"));
-      await(
-          () ->
-              runbooks
-                  .state()
-                  .problem()
-                  .map(Text::english)
-                  .orElse("")
-                  .contains("there is no bundle"));
+      await(() ->
+          runbooks.state().problem().map(Text::english).orElse("").contains("there is no bundle"));
       assertThat(commit(runbooks)).isEqualTo("first");
       assertThat(runbooks.get("mine").definition().title()).isEqualTo("Mine");
       lay(bundle("second", REVIEWER, runbook("mine", "Mended")));

@@ -107,11 +107,10 @@ final class RefusedFilesIT {
             new TreeMap<>(),
             configuration.live(),
             InstantSource.system());
-    TeamFiles.await(
-        () -> {
-          watch.look();
-          return done.getAsBoolean();
-        });
+    TeamFiles.await(() -> {
+      watch.look();
+      return done.getAsBoolean();
+    });
   }
 
   @ParameterizedTest

@@ -39,14 +39,14 @@ final class TeamFiles {
 
   static String runbook(String id, String title) {
     return """
-        runbook: %s
-        title: %s
-        category: node
-        owner: "@sre"
-        target: none
-        steps:
-          - finish: { outcome: done, message: Done. }
-        """
+    runbook: %s
+    title: %s
+    category: node
+    owner: "@sre"
+    target: none
+    steps:
+      - finish: { outcome: done, message: Done. }
+    """
         .formatted(id, title);
   }
 

@@ -28,9 +28,8 @@ final class ListedLockTest {
   private static WorkflowExecutionMetadata listed(String id, Map<String, Object> memo) {
     WorkflowExecutionInfo.Builder info = WorkflowExecutionInfo.newBuilder();
     info.getExecutionBuilder().setWorkflowId(id);
-    memo.forEach(
-        (name, value) ->
-            info.getMemoBuilder().putFields(name, DATA.toPayload(value).orElseThrow()));
+    memo.forEach((name, value) ->
+        info.getMemoBuilder().putFields(name, DATA.toPayload(value).orElseThrow()));
     return new WorkflowExecutionMetadata(info.build(), DATA);
   }
 

@@ -98,12 +98,12 @@ final class PlanCardsTest {
         pinned(
             RUNBOOK
                 + """
-        - action: script.read
-          with:
-            runner: hosts
-            script: echo "${FORCE}"
-            env: { FORCE: "${params.force}", OK: "${steps.look.ok}" }
-      """);
+                  - action: script.read
+                    with:
+                      runner: hosts
+                      script: echo "${FORCE}"
+                      env: { FORCE: "${params.force}", OK: "${steps.look.ok}" }
+                """);
     PlanAnswer sent = Json.read(Json.write(plan(runbook, runbook, true)), PlanAnswer.class);
     assertThat(PlanCard.of(sent, Locale.ENGLISH).scripts().items().getFirst().listings())
         .extracting(ScriptCard.Listing::text)
@@ -133,19 +133,19 @@ final class PlanCardsTest {
         pinned(
             RUNBOOK
                 + """
-          - choose:
-              - title: The API is down
-                when: "!steps.look.ok"
-                steps:
-                  - { id: g, title: In a case, action: kubernetes.cordon, with: { node: g } }
-                  - { id: h, title: Twice, action: kubernetes.cordon, with: { node: h } }
-            otherwise: [{ id: i, title: In no case, action: kubernetes.cordon, with: { node: i } }]
-          - title: Practise
-            when: run.drill
-            steps:
-              - { id: j, title: In a group, action: kubernetes.cordon, with: { node: j } }
-              - { id: k, title: Twice, action: kubernetes.cordon, with: { node: h } }
-        """);
+                  - choose:
+                      - title: The API is down
+                        when: "!steps.look.ok"
+                        steps:
+                          - { id: g, title: In a case, action: kubernetes.cordon, with: { node: g } }
+                          - { id: h, title: Twice, action: kubernetes.cordon, with: { node: h } }
+                    otherwise: [{ id: i, title: In no case, action: kubernetes.cordon, with: { node: i } }]
+                  - title: Practise
+                    when: run.drill
+                    steps:
+                      - { id: j, title: In a group, action: kubernetes.cordon, with: { node: j } }
+                      - { id: k, title: Twice, action: kubernetes.cordon, with: { node: h } }
+                """);
 
     assertThat(PlanCard.of(plan(runbook, runbook, true), Locale.ENGLISH).changes().rows())
         .extracting(ChangeRow::title, ChangeRow::when)
@@ -170,8 +170,8 @@ final class PlanCardsTest {
     PlanAnswer.Change old =
         Json.read(
             """
-        {"step": "s1", "title": "", "action": "kubernetes.cordon", "risk": "new", "undo": "kubernetes.uncordon"}
-        """,
+            {"step": "s1", "title": "", "action": "kubernetes.cordon", "risk": "new", "undo": "kubernetes.uncordon"}
+            """,
             PlanAnswer.Change.class);
 
     ChangeRow row = ChangeRow.of(old, false, Locale.ENGLISH);

@@ -203,11 +203,10 @@ final class RingRunbookTest {
   @Test
   void theReadingRoleOfAnAccountInARingMayReadItsAlarms() {
     assertThat(english.accounts().values())
-        .allMatch(
-            account ->
-                new LeastRights(english, account, List.of())
-                    .read().direct().stream()
-                        .anyMatch(it -> it.actions().contains("cloudwatch:DescribeAlarms")));
+        .allMatch(account ->
+            new LeastRights(english, account, List.of())
+                .read().direct().stream()
+                    .anyMatch(it -> it.actions().contains("cloudwatch:DescribeAlarms")));
   }
 
   @Test
@@ -227,10 +226,9 @@ final class RingRunbookTest {
   void aTargetMayHaveItsOwnValueAndNoValueIsEvaluated() {
     RingRunbook ring = over("fleet", Map.of("trail", "main", "prod.trail", "${1+1}$${x}"));
     assertThat(steps(ring, Step.Run.class))
-        .extracting(
-            run ->
-                Expressions.text(
-                    new Template(String.valueOf(run.with().get("trail"))), Bindings.of(Map.of())))
+        .extracting(run ->
+            Expressions.text(
+                new Template(String.valueOf(run.with().get("trail"))), Bindings.of(Map.of())))
         .containsExactly("main", "main", "${1+1}$${x}");
     assertThat(ring.parameters(new TreeMap<>()))
         .containsEntry("dev.trail", "main")

@@ -79,13 +79,12 @@ final class RunViewersTest {
   @Test
   void aRefusalNamesOnlyRunsThatItsReaderMayView() {
     String why = "%s:drain works under it, and %s waits for %s.".formatted(OTHER, OWN, RESTRICTED);
-    assertThatThrownBy(
-            () ->
-                viewers.answer(
-                    DAI,
-                    () -> {
-                      throw new RunbookException(RunbookError.LOCK_KEPT, why);
-                    }))
+    assertThatThrownBy(() ->
+            viewers.answer(
+                DAI,
+                () -> {
+                  throw new RunbookException(RunbookError.LOCK_KEPT, why);
+                }))
         .hasMessage("- works under it, and " + OWN + " waits for -.");
   }
 

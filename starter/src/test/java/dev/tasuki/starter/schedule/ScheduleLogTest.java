@@ -41,19 +41,15 @@ final class ScheduleLogTest {
 
   private void run(int hour, String... states) {
     for (String state : states) {
-      report(
-          it ->
-              it.with(
-                  new ScheduleResult(at(hour), state, Optional.of("run-" + hour), 1, Text.EMPTY)));
+      report(it ->
+          it.with(new ScheduleResult(at(hour), state, Optional.of("run-" + hour), 1, Text.EMPTY)));
     }
   }
 
   private void observe(int hour, long skipped, boolean paused, Optional<Text> refusal) {
-    report(
-        it ->
-            it.with(
-                new ScheduleObservation(
-                    at(hour), MIDNIGHT, skipped, 0, "hourly", paused, refusal)));
+    report(it ->
+        it.with(
+            new ScheduleObservation(at(hour), MIDNIGHT, skipped, 0, "hourly", paused, refusal)));
   }
 
   private void observe(int hour, long skipped) {
@@ -160,14 +156,10 @@ final class ScheduleLogTest {
   @Test
   void aScheduleThatTemporalHasMadeAgainCountsAnew() {
     observe(0, 7);
-    report(
-        it ->
-            it.with(
-                new ScheduleObservation(at(1), at(1), 0, 0, "hourly", false, Optional.empty())));
-    report(
-        it ->
-            it.with(
-                new ScheduleObservation(at(5), at(1), 0, 3, "hourly", false, Optional.empty())));
+    report(it ->
+        it.with(new ScheduleObservation(at(1), at(1), 0, 0, "hourly", false, Optional.empty())));
+    report(it ->
+        it.with(new ScheduleObservation(at(5), at(1), 0, 3, "hourly", false, Optional.empty())));
 
     assertThat(announced).containsExactly("missed");
     assertThat(log.failures()).isEqualTo(3);

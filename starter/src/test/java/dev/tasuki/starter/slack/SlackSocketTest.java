@@ -54,11 +54,10 @@ final class SlackSocketTest {
     socket =
         new SlackSocket(
             calls, Outbound.UNSET, () -> "xapp-a", _ -> "", Runnable::run, Duration.ofMillis(20));
-    socket.begin(
-        () -> {
-          asked.release();
-          return standsBy;
-        });
+    socket.begin(() -> {
+      asked.release();
+      return standsBy;
+    });
   }
 
   @AfterEach

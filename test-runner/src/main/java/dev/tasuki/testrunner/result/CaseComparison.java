@@ -63,13 +63,12 @@ public final class CaseComparison {
     expect
         .within()
         .filter(wanted -> seen.took().compareTo(wanted.value()) > 0)
-        .ifPresent(
-            wanted ->
-                texts(
-                    "within",
-                    wanted,
-                    "≤ " + DurationText.write(wanted.value()),
-                    DurationText.write(seen.took())));
+        .ifPresent(wanted ->
+            texts(
+                "within",
+                wanted,
+                "≤ " + DurationText.write(wanted.value()),
+                DurationText.write(seen.took())));
   }
 
   private void proposes(Wanted<YamlNode> wanted) {
@@ -181,12 +180,11 @@ public final class CaseComparison {
   private void state(String path, Wanted<String> wanted) {
     String actual =
         seen.view()
-            .flatMap(
-                view ->
-                    view.steps().stream()
-                        .filter(step -> step.path().equals(path))
-                        .map(step -> step.state().word())
-                        .findFirst())
+            .flatMap(view ->
+                view.steps().stream()
+                    .filter(step -> step.path().equals(path))
+                    .map(step -> step.state().word())
+                    .findFirst())
             .orElse("(none)");
     texts("states." + path, wanted, wanted.value(), actual);
   }

@@ -109,15 +109,14 @@ public final class JunitReport {
   /** XML 1.0 has no place for most control characters. */
   private static String clean(String text) {
     return text.codePoints()
-        .map(
-            point ->
-                point == '\n'
-                        || point == '\t'
-                        || (point >= 0x20 && point <= 0xD7FF)
-                        || (point >= 0xE000 && point <= 0xFFFD)
-                        || point >= 0x10000
-                    ? point
-                    : 0xFFFD)
+        .map(point ->
+            point == '\n'
+                    || point == '\t'
+                    || (point >= 0x20 && point <= 0xD7FF)
+                    || (point >= 0xE000 && point <= 0xFFFD)
+                    || point >= 0x10000
+                ? point
+                : 0xFFFD)
         .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
         .toString();
   }

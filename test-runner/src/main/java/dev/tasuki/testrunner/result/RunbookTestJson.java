@@ -28,27 +28,25 @@ public final class RunbookTestJson {
     result
         .file()
         .problems()
-        .forEach(
-            problem -> {
-              SortedMap<String, Object> one = new TreeMap<>();
-              one.put("code", problem.code().id());
-              one.put("line", problem.place().line());
-              one.put("column", problem.place().column());
-              one.put("message", problem.message());
-              problem.hint().ifPresent(hint -> one.put("hint", hint));
-              problems.add(one);
-            });
+        .forEach(problem -> {
+          SortedMap<String, Object> one = new TreeMap<>();
+          one.put("code", problem.code().id());
+          one.put("line", problem.place().line());
+          one.put("column", problem.place().column());
+          one.put("message", problem.message());
+          problem.hint().ifPresent(hint -> one.put("hint", hint));
+          problems.add(one);
+        });
     file.put("problems", problems);
     file.put("cases", result.cases().stream().map(RunbookTestJson::one).toList());
     result
         .coverage()
-        .ifPresent(
-            coverage -> {
-              SortedMap<String, Object> covered = new TreeMap<>();
-              covered.put("percent", coverage.percent());
-              covered.put("unreached", coverage.missing());
-              file.put("coverage", covered);
-            });
+        .ifPresent(coverage -> {
+          SortedMap<String, Object> covered = new TreeMap<>();
+          covered.put("percent", coverage.percent());
+          covered.put("unreached", coverage.missing());
+          file.put("coverage", covered);
+        });
     return file;
   }
 

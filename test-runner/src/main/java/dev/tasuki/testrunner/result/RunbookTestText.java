@@ -66,9 +66,8 @@ public final class RunbookTestText {
     if (finding.what().isEmpty()) {
       finding
           .difference()
-          .forEach(
-              line ->
-                  lines.add(INDENT.repeat(2) + at + ": " + TerminalText.line(line.in(language))));
+          .forEach(line ->
+              lines.add(INDENT.repeat(2) + at + ": " + TerminalText.line(line.in(language))));
       return lines;
     }
     lines.add(INDENT.repeat(2) + at + ": " + finding.what());
@@ -140,14 +139,13 @@ public final class RunbookTestText {
     List<String> lines =
         results.stream()
             .filter(one -> one.coverage().filter(all -> all.percent() < percent).isPresent())
-            .map(
-                one ->
-                    Text.of(
-                            "tested.too.little",
-                            one.runbook(),
-                            one.coverage().orElseThrow().percent(),
-                            percent)
-                        .in(language))
+            .map(one ->
+                Text.of(
+                        "tested.too.little",
+                        one.runbook(),
+                        one.coverage().orElseThrow().percent(),
+                        percent)
+                    .in(language))
             .toList();
     return lines.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", lines) + "\n");
   }

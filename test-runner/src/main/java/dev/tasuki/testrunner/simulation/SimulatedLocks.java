@@ -25,11 +25,10 @@ final class SimulatedLocks implements LockQueue.Messenger {
     LockQueue lock =
         byKey.computeIfAbsent(
             request.key(), key -> new LockQueue(LockState.free(key), clock, this));
-    clock.soon(
-        () -> {
-          lock.take(request);
-          lock.advance();
-        });
+    clock.soon(() -> {
+      lock.take(request);
+      lock.advance();
+    });
   }
 
   @Override

@@ -88,23 +88,21 @@ public final class SimulatedRun {
 
   /** Sends a signal, which is lost if the run ends before it arrives. */
   public void signal(Consumer<RunOperations> signal) {
-    clock.soon(
-        () -> {
-          if (!over) {
-            signal.accept(handlers);
-            work();
-          }
-        });
+    clock.soon(() -> {
+      if (!over) {
+        signal.accept(handlers);
+        work();
+      }
+    });
   }
 
   void cancel() {
-    clock.soon(
-        () -> {
-          if (!cancelled) {
-            cancelled = true;
-            take(new Event.CancelRequested(""));
-          }
-        });
+    clock.soon(() -> {
+      if (!cancelled) {
+        cancelled = true;
+        take(new Event.CancelRequested(""));
+      }
+    });
   }
 
   boolean cancelled() {

@@ -45,11 +45,10 @@ final class CoverageTest {
     assertThat(file.problems()).isEmpty();
     Coverage coverage = new Coverage(file.runbook().orElseThrow());
     file.cases(List.of())
-        .forEach(
-            one ->
-                RunbookTestRunner.play(file.runbook().orElseThrow(), one)
-                    .view()
-                    .ifPresent(coverage::add));
+        .forEach(one ->
+            RunbookTestRunner.play(file.runbook().orElseThrow(), one)
+                .view()
+                .ifPresent(coverage::add));
     return coverage;
   }
 

@@ -66,11 +66,10 @@ final class AlertToApprovalRequest {
     StringBuilder text =
         new StringBuilder("| from alert to approval request | ms |\n| --- | --- |\n");
     IntStream.range(0, PARTS.size())
-        .forEach(
-            part -> {
-              List<Double> all = times.stream().skip(WARM).map(one -> one.get(part)).toList();
-              text.append("| %s | %s |\n".formatted(PARTS.get(part), Measurements.of(all).whole()));
-            });
+        .forEach(part -> {
+          List<Double> all = times.stream().skip(WARM).map(one -> one.get(part)).toList();
+          text.append("| %s | %s |\n".formatted(PARTS.get(part), Measurements.of(all).whole()));
+        });
     return text.toString();
   }
 

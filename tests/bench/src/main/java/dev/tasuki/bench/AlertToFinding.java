@@ -61,10 +61,9 @@ final class AlertToFinding {
 
   /** Starts the applications of the sandbox, and measures. */
   static String table(Sandbox sandbox, int rounds) throws IOException {
-    sandbox.configure(
-        yaml ->
-            yaml.replace("shipped: [node-replace]", "shipped: [" + RUNBOOK + "]")
-                + "storms: { runs-per-hour: 100, loop-after: 20, settle: 0s }\n");
+    sandbox.configure(yaml ->
+        yaml.replace("shipped: [node-replace]", "shipped: [" + RUNBOOK + "]")
+            + "storms: { runs-per-hour: 100, loop-after: 20, settle: 0s }\n");
     if (sandbox.kubernetes() instanceof RealCluster cluster) {
       Library library = Library.shipped();
       cluster.allow(ClusterRoles.of(requireNonNull(library.runbooks().get(RUNBOOK)).calls()));
@@ -168,14 +167,14 @@ final class AlertToFinding {
 
   private static String namespace(String name) {
     return """
-        apiVersion: v1
-        kind: Namespace
-        metadata: { name: %1$s }
-        ---
-        apiVersion: v1
-        kind: ServiceAccount
-        metadata: { name: default, namespace: %1$s }
-        """
+    apiVersion: v1
+    kind: Namespace
+    metadata: { name: %1$s }
+    ---
+    apiVersion: v1
+    kind: ServiceAccount
+    metadata: { name: default, namespace: %1$s }
+    """
         .formatted(name);
   }
 
@@ -186,37 +185,37 @@ final class AlertToFinding {
             ? "[{ name: data, persistentVolumeClaim: { claimName: " + CLAIM + " } }]"
             : "[]";
     return """
-        apiVersion: v1
-        kind: Service
-        metadata: { name: app-%2$d, namespace: %1$s }
-        spec: { selector: { app: app-%2$d }, ports: [{ port: 8080 }] }
-        ---
-        apiVersion: apps/v1
-        kind: Deployment
-        metadata: { name: app-%2$d, namespace: %1$s }
+    apiVersion: v1
+    kind: Service
+    metadata: { name: app-%2$d, namespace: %1$s }
+    spec: { selector: { app: app-%2$d }, ports: [{ port: 8080 }] }
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: app-%2$d, namespace: %1$s }
+    spec:
+      selector: { matchLabels: { app: app-%2$d } }
+      template:
+        metadata: { labels: { app: app-%2$d } }
         spec:
-          selector: { matchLabels: { app: app-%2$d } }
-          template:
-            metadata: { labels: { app: app-%2$d } }
-            spec:
-              volumes: %4$s
-              containers:
-                - name: main
-                  image: registry.example/app:1
-                  ports: [{ containerPort: 8080 }]
-                  env: [{ name: NEXT_URL, value: "http://app-%3$d:8080" }]
-        """
+          volumes: %4$s
+          containers:
+            - name: main
+              image: registry.example/app:1
+              ports: [{ containerPort: 8080 }]
+              env: [{ name: NEXT_URL, value: "http://app-%3$d:8080" }]
+    """
         .formatted(NAMESPACE, number, (number + 1) % WORKLOADS, volumes);
   }
 
   /** Nobody binds it to a node, so that it only has to be stored. */
   private static String pod(int number) {
     return """
-        apiVersion: v1
-        kind: Pod
-        metadata: { name: many-%d, namespace: many-%d }
-        spec: { schedulerName: nobody, containers: [{ name: main, image: "registry.example/app:1" }] }
-        """
+    apiVersion: v1
+    kind: Pod
+    metadata: { name: many-%d, namespace: many-%d }
+    spec: { schedulerName: nobody, containers: [{ name: main, image: "registry.example/app:1" }] }
+    """
         .formatted(number, number % NAMESPACES);
   }
 }

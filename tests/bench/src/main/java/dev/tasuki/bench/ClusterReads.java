@@ -69,12 +69,12 @@ final class ClusterReads {
         }
       }
       return """
-          | ten reads of a cluster | latency, ms | events |
-          | --- | --- | --- |
-          | hand-written | %s | %d |
-          | runbook | %s | %d |
-          | runbook × | %s | |
-          """
+      | ten reads of a cluster | latency, ms | events |
+      | --- | --- | --- |
+      | hand-written | %s | %d |
+      | runbook | %s | %d |
+      | runbook × | %s | |
+      """
           .formatted(
               Measurements.of(byHand).text(),
               stage.size("hand-reads0").events(),

@@ -70,14 +70,14 @@ final class JournalCost {
     long entries =
         JournalSearch.ofRun("").in(store).filter(row -> row.segment() > warmSegments).count();
     return """
-        | %d at once | without | with a journal | × |
-        | --- | --- | --- | --- |
-        %s
-        %s
-        | entries a run | | %.1f | |
-        | segments a run | | %.1f | |
-        | CPU of the journal's threads for a run, ms | | %.2f | |
-        """
+    | %d at once | without | with a journal | × |
+    | --- | --- | --- | --- |
+    %s
+    %s
+    | entries a run | | %.1f | |
+    | segments a run | | %.1f | |
+    | CPU of the journal's threads for a run, ms | | %.2f | |
+    """
         .formatted(
             runs,
             row("latency, p50, ms", Segment.Cost::whole, without, with),
@@ -114,10 +114,10 @@ final class JournalCost {
     without.removeFirst();
     with.removeFirst();
     return """
-        | %d and %d at the same time | without | with a journal | × |
-        | --- | --- | --- | --- |
-        %s
-        """
+    | %d and %d at the same time | without | with a journal | × |
+    | --- | --- | --- | --- |
+    %s
+    """
         .formatted(half, half, row("latency, p50, ms", Segment.Cost::whole, without, with));
   }
 

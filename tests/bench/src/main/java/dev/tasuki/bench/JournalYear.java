@@ -46,15 +46,14 @@ public final class JournalYear {
         String person = "person-" + run % 50;
         journal.append(
             KINDS.stream()
-                .map(
-                    kind ->
-                        JournalEntry.of(
-                                kind,
-                                now.get(),
-                                OF_PEOPLE.contains(kind) ? person : "",
-                                "Drain the node ip-10-0-0-1 and replace its instance?",
-                                Map.of())
-                            .about(id, "replace"))
+                .map(kind ->
+                    JournalEntry.of(
+                            kind,
+                            now.get(),
+                            OF_PEOPLE.contains(kind) ? person : "",
+                            "Drain the node ip-10-0-0-1 and replace its instance?",
+                            Map.of())
+                        .about(id, "replace"))
                 .toList());
       }
     }

@@ -52,9 +52,8 @@ final class Milestones extends WorkerInterceptorBase {
     return update.getKey().equals(RunTags.KEY)
         && update
             .getValue()
-            .filter(
-                value ->
-                    value instanceof List<?> tags && tags.contains(RunTags.tag(RunState.WAITING)))
+            .filter(value ->
+                value instanceof List<?> tags && tags.contains(RunTags.tag(RunState.WAITING)))
             .isPresent();
   }
 

@@ -36,19 +36,19 @@ final class AccountLimitsIT {
 
   private static String runbook(String steps) {
     return """
-      runbook: reboot
-      title: Help slow databases
-      category: cloud
-      owner: "@platform-sre"
-      target: account
-      lock: databases
-      steps:
-      %s  - id: look
-          action: aws.call
-          with: { service: sts, operation: GetCallerIdentity }
-          until: result.account == target.id
-          within: 1m
-      """
+    runbook: reboot
+    title: Help slow databases
+    category: cloud
+    owner: "@platform-sre"
+    target: account
+    lock: databases
+    steps:
+    %s  - id: look
+        action: aws.call
+        with: { service: sts, operation: GetCallerIdentity }
+        until: result.account == target.id
+        within: 1m
+    """
         .formatted(steps);
   }
 
@@ -63,18 +63,18 @@ final class AccountLimitsIT {
 
   private static String account(String owner, String endpoint, Path secrets) {
     return """
-      accounts:
-        limited:
-          id: "210987654321"
-          owner: "%s"
-          regions: [eu-west-1]
-          endpoint: "%s"
-          access-key-id: "file:%3$s/aws-key-id"
-          secret-access-key: "file:%3$s/aws-secret-key"
-          read: { role: "arn:aws:iam::210987654321:role/reads" }
-          change: { role: "arn:aws:iam::210987654321:role/changes" }
-          targets-per-run: 2
-      """
+    accounts:
+      limited:
+        id: "210987654321"
+        owner: "%s"
+        regions: [eu-west-1]
+        endpoint: "%s"
+        access-key-id: "file:%3$s/aws-key-id"
+        secret-access-key: "file:%3$s/aws-secret-key"
+        read: { role: "arn:aws:iam::210987654321:role/reads" }
+        change: { role: "arn:aws:iam::210987654321:role/changes" }
+        targets-per-run: 2
+    """
         .formatted(owner, endpoint, secrets);
   }
 
@@ -103,14 +103,13 @@ final class AccountLimitsIT {
 
   private String start(String steps) throws IOException {
     Files.writeString(library.resolve("reboot.yaml"), runbook(steps));
-    sandbox.configure(
-        yaml ->
-            yaml.replace(
-                "accounts:\n",
-                account(
-                    DemoPerson.ON_CALL,
-                    aws.url(),
-                    Objects.requireNonNull(sandbox.tokenFile(DemoPerson.HANAKO).getParent()))));
+    sandbox.configure(yaml ->
+        yaml.replace(
+            "accounts:\n",
+            account(
+                DemoPerson.ON_CALL,
+                aws.url(),
+                Objects.requireNonNull(sandbox.tokenFile(DemoPerson.HANAKO).getParent()))));
     sandbox.startApplications();
     return ManualStart.execute(sandbox, "limited", "reboot", Map.of(), "they are slow at night");
   }

@@ -70,16 +70,15 @@ record AlertLoad(Sandbox sandbox) {
     try (ExecutorService senders = Executors.newFixedThreadPool(SENDERS)) {
       List<CompletableFuture<T>> sent =
           IntStream.range(0, posts)
-              .mapToObj(
-                  i ->
-                      CompletableFuture.supplyAsync(
-                          () -> {
-                            long before = System.nanoTime();
-                            T answer = post.apply(i);
-                            nanos[i] = System.nanoTime() - before;
-                            return answer;
-                          },
-                          senders))
+              .mapToObj(i ->
+                  CompletableFuture.supplyAsync(
+                      () -> {
+                        long before = System.nanoTime();
+                        T answer = post.apply(i);
+                        nanos[i] = System.nanoTime() - before;
+                        return answer;
+                      },
+                      senders))
               .toList();
       List<T> answers = sent.stream().map(CompletableFuture::join).toList();
       double seconds = (System.nanoTime() - began) / 1e9;

@@ -53,11 +53,11 @@ final class AlertSetup {
     String more =
         """
 
-      alerts:
-        topic: { source: sns, topics: ["%salarms"], endpoint: "%s", targets: [prod-a], start: execute }
-        queue: { source: sqs, queue: "%s", account: prod, tokens: ["file:%s"], targets: [prod-a], start: execute }
-        signed: { source: grafana, signing-secrets: ["file:%4$s"], targets: [prod-a] }
-      """
+        alerts:
+          topic: { source: sns, topics: ["%salarms"], endpoint: "%s", targets: [prod-a], start: execute }
+          queue: { source: sqs, queue: "%s", account: prod, tokens: ["file:%s"], targets: [prod-a], start: execute }
+          signed: { source: grafana, signing-secrets: ["file:%4$s"], targets: [prod-a] }
+        """
             .formatted(
                 RealSenders.TOPIC,
                 senders.snsEndpoint(),

@@ -131,12 +131,11 @@ final class AlertSourcesIT {
       return temporal
           .client()
           .streamHistory(run)
-          .anyMatch(
-              event ->
-                  event
-                      .getWorkflowExecutionSignaledEventAttributes()
-                      .getSignalName()
-                      .equals("alertResolved"));
+          .anyMatch(event ->
+              event
+                  .getWorkflowExecutionSignaledEventAttributes()
+                  .getSignalName()
+                  .equals("alertResolved"));
     }
   }
 
@@ -177,10 +176,9 @@ final class AlertSourcesIT {
     Supplier<Optional<ChannelMessage>> offer =
         () ->
             slack.messages().stream()
-                .filter(
-                    message ->
-                        Stream.of(looked, RunButtons.FIX)
-                            .allMatch(Json.write(message.blocks())::contains))
+                .filter(message ->
+                    Stream.of(looked, RunButtons.FIX)
+                        .allMatch(Json.write(message.blocks())::contains))
                 .findFirst();
     assertThat(Await.until(PATIENCE, () -> offer.get().isPresent())).isTrue();
 
@@ -320,16 +318,15 @@ final class AlertSourcesIT {
   void theMostSevereAlertsOfAPostGetTheRunsThoughTheyStandLast() {
     List<JsonNode> alerts =
         IntStream.range(0, 300)
-            .mapToObj(
-                i ->
-                    Json.read(
-                            body(
-                                "alertmanager",
-                                "sorted",
-                                i < 290 ? AlertSeverity.LOW : AlertSeverity.HIGH,
-                                i),
-                            JsonNode.class)
-                        .at("/alerts/0"))
+            .mapToObj(i ->
+                Json.read(
+                        body(
+                            "alertmanager",
+                            "sorted",
+                            i < 290 ? AlertSeverity.LOW : AlertSeverity.HIGH,
+                            i),
+                        JsonNode.class)
+                    .at("/alerts/0"))
             .toList();
     assertThat(load.insist("main", Json.write(Map.of("alerts", alerts))).runs()).hasSize(LIMIT);
     assertThat(listed("name=sorted&outcome=started"))

@@ -234,9 +234,8 @@ final class ArchitectureTest {
             .map(parts -> parts[3])
             .collect(Collectors.toUnmodifiableSet());
     assertThat(names).containsAll(FEATURES.keySet());
-    FEATURES.forEach(
-        (feature, others) ->
-            assertThat(names).as("call it %s", feature).noneMatch(name -> name.matches(others)));
+    FEATURES.forEach((feature, others) ->
+        assertThat(names).as("call it %s", feature).noneMatch(name -> name.matches(others)));
   }
 
   @Test
@@ -326,9 +325,8 @@ final class ArchitectureTest {
 
   @Test
   void onlyTheClassesThatFollowOutboundMakeClients() {
-    CLIENT_MAKERS.forEach(
-        (call, allowed) ->
-            assertThat(callersOf(call)).as("%s: use Outbound or AwsHttp", call).isEqualTo(allowed));
+    CLIENT_MAKERS.forEach((call, allowed) ->
+        assertThat(callersOf(call)).as("%s: use Outbound or AwsHttp", call).isEqualTo(allowed));
     assertThat(callersOf("software.amazon.awssdk.services..*Client.(builder|create)"))
         .as("give the client AwsHttp.builder")
         .isSubsetOf(callersOf(".*AwsHttp.builder"));
@@ -345,9 +343,8 @@ final class ArchitectureTest {
     assertThat(
             callsOfTheProduct()
                 .filter(call -> ignoring.contains(call.getTarget().getFullName()))
-                .map(
-                    call ->
-                        call.getOriginOwner().getSimpleName() + "." + call.getOrigin().getName()))
+                .map(call ->
+                    call.getOriginOwner().getSimpleName() + "." + call.getOrigin().getName()))
         .as("these connect to nobody")
         .containsOnly(
             "SdkCalls.<clinit>",
@@ -445,14 +442,13 @@ final class ArchitectureTest {
             .toList();
     assertThat(files)
         .isNotEmpty()
-        .allSatisfy(
-            file -> {
-              Path path = home.resolve(file);
-              if (Files.isRegularFile(path)) {
-                assertThat(new String(Files.readAllBytes(path), StandardCharsets.ISO_8859_1))
-                    .as(file)
-                    .doesNotContain(hosts);
-              }
-            });
+        .allSatisfy(file -> {
+          Path path = home.resolve(file);
+          if (Files.isRegularFile(path)) {
+            assertThat(new String(Files.readAllBytes(path), StandardCharsets.ISO_8859_1))
+                .as(file)
+                .doesNotContain(hosts);
+          }
+        });
   }
 }

@@ -27,11 +27,13 @@ record BadPosts(Sandbox sandbox, RealSenders senders, AlertLoad load) {
   int refused(int i) {
     String good =
         """
-      {"alerts":[{"status":"firing","startsAt":"%s","labels":{"alertname":"grafana-bad","cluster":"prod-a","l%d":"é"}}]}"""
+        {"alerts":[{"status":"firing","startsAt":"%s","labels":{"alertname":"grafana-bad","cluster":"prod-a","l%d":"é"}}]}\
+        """
             .formatted(Instant.now(), i);
     String sns =
         """
-      {"Signature":"","SignatureVersion":"2","TopicArn":"%salarms","Timestamp":"%s","SigningCertURL":"%s/%d.pem"}"""
+        {"Signature":"","SignatureVersion":"2","TopicArn":"%salarms","Timestamp":"%s","SigningCertURL":"%s/%d.pem"}\
+        """
             .formatted(RealSenders.TOPIC, Instant.now(), senders.snsEndpoint(), i);
     long now = Instant.now().getEpochSecond();
     return switch (i % 200 < 2 ? 9 + i % 200 : i % 9) {

@@ -86,11 +86,10 @@ final class CausesIT {
             monitor.url() + "/ping/secret-path",
             StandardOpenOption.CREATE_NEW);
     Files.setPosixFilePermissions(ping, PosixFilePermissions.fromString("rw-------"));
-    sandbox.configure(
-        yaml ->
-            yaml.replace(
-                "start: execute }",
-                "start: execute, heartbeat: { within: 5s, ping: \"file:%s\" } }".formatted(ping)));
+    sandbox.configure(yaml ->
+        yaml.replace(
+            "start: execute }",
+            "start: execute, heartbeat: { within: 5s, ping: \"file:%s\" } }".formatted(ping)));
     withoutKeys = Files.readString(sandbox.configuration());
     useKey("history-1");
     sandbox.startApplications();
@@ -227,11 +226,10 @@ final class CausesIT {
     sandbox.killStarter();
     sandbox.killTemporal();
     database.restore();
-    sandbox.configure(
-        yaml ->
-            yaml.replace(
-                "worker: { ",
-                "worker: { restored-at: " + Instant.now().truncatedTo(ChronoUnit.SECONDS) + ", "));
+    sandbox.configure(yaml ->
+        yaml.replace(
+            "worker: { ",
+            "worker: { restored-at: " + Instant.now().truncatedTo(ChronoUnit.SECONDS) + ", "));
     sandbox.startTemporal();
     sandbox.startApplications();
 

@@ -53,11 +53,10 @@ final class ChatWebhookIT {
     try (Sandbox sandbox =
         Sandbox.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder.resolve("sandbox")))) {
       String chat = "  chat: { kind: teams, webhook: \"file:%s\" }\n".formatted(secret);
-      sandbox.configure(
-          yaml ->
-              yaml.replaceFirst(
-                      "\nslack:\n(  .*\n)+", "\nconsole: { url: \"%s\" }\n".formatted(CONSOLE))
-                  .replace("\nsystems:\n", "\nsystems:\n" + chat));
+      sandbox.configure(yaml ->
+          yaml.replaceFirst(
+                  "\nslack:\n(  .*\n)+", "\nconsole: { url: \"%s\" }\n".formatted(CONSOLE))
+              .replace("\nsystems:\n", "\nsystems:\n" + chat));
       assertThat(sandbox.configuration()).content().contains(chat).doesNotContain("\nslack:");
       sandbox.startApplications();
       Recovery recovery = Recovery.ofSomeNode(sandbox);

@@ -122,12 +122,11 @@ final class DoctorIT {
     List<Integer> ports = List.of(same.worker().managementPort(), same.starter().managementPort());
     try (Frontend temporal = new Frontend(sandbox)) {
       try (SharingWatch stranger = join(read(other), temporal)) {
-        await(
-            () ->
-                stranger.differences().stream()
-                    .map(Diagnosis::part)
-                    .toList()
-                    .equals(List.of("journal", "freezes", "actions")));
+        await(() ->
+            stranger.differences().stream()
+                .map(Diagnosis::part)
+                .toList()
+                .equals(List.of("journal", "freezes", "actions")));
         for (int port : ports) {
           await(() -> health(port).matches(".*journal: [^\"]*worker@[^\"]*:1,.*freezes: .*"));
         }
@@ -253,9 +252,8 @@ final class DoctorIT {
               line -> line.contains("clusters.strong: ") && line.contains("escalate clusterroles"))
           .anyMatch(line -> line.contains("slack.bot-token: ") && line.contains("chat:write"))
           .anyMatch(line -> line.contains("page.jar: ") && line.contains("not a jar"))
-          .anyMatch(
-              line ->
-                  line.contains("plugins.flags.secrets.token: ") && line.contains("does not exist"))
+          .anyMatch(line ->
+              line.contains("plugins.flags.secrets.token: ") && line.contains("does not exist"))
           .noneMatch(line -> line.contains("example.SetFlag"))
           .anyMatch(line -> line.contains("alerts.main: ") && line.contains("does not exist"))
           .anyMatch(line -> line.contains("keys.signing: ") && line.contains("by everybody"))

@@ -148,14 +148,14 @@ final class DrillIT {
         Files.writeString(
             folder.resolve("logs.yaml"),
             """
-        drill: leak
-        target: %s
-        abort-word: asagao
-        injects:
-          - { at: 0s, logs: { group: audit, stream: night, lines: [all is calm, root logged in] } }
-          - { at: 1s, alert: { title: Odd login } }
-          - { at: 2s, absent: jiro }
-        """
+            drill: leak
+            target: %s
+            abort-word: asagao
+            injects:
+              - { at: 0s, logs: { group: audit, stream: night, lines: [all is calm, root logged in] } }
+              - { at: 1s, alert: { title: Odd login } }
+              - { at: 2s, absent: jiro }
+            """
                 .formatted(sandbox.clusterName()));
     assertThat(organiser.say("drill", "start", scenario.toString())).contains("Drill leak");
     DrillProgress playing =
@@ -229,10 +229,8 @@ final class DrillIT {
               view ->
                   view.runs().stream().noneMatch(IncidentRun::open)
                       && view.log().stream()
-                              .filter(
-                                  it ->
-                                      it.text()
-                                          .contains("lambda-failure-recover (start it with name)"))
+                              .filter(it ->
+                                  it.text().contains("lambda-failure-recover (start it with name)"))
                               .count()
                           == wanted);
     }
@@ -325,33 +323,31 @@ final class DrillIT {
                 "  - id: aside\n",
                 "  - id: aside\n    target: %s\n".formatted(sandbox.neighbourName())));
     String cluster = sandbox.clusterName() + ": { environment: ";
-    sandbox.configure(
-        yaml ->
-            yaml.replace(cluster + "production", cluster + "test, drills: true")
-                    .replace("  groups:\n", "  groups:\n    \"@drill-organisers\": [taro, jiro]\n")
-                    .replace("shipped: [node-replace]", "shipped: [nodes, incident, batch]")
-                    .replace("production, account: prod,", "production,")
-                    .replace(
-                        "    environment: production\n",
-                        "    environment: test\n    drills: true\n")
-                    .replace("approvers: [", "approvers: [\"@drill-organisers\", ")
-                + "drills: { organisers: \"@drill-organisers\" }\n");
+    sandbox.configure(yaml ->
+        yaml.replace(cluster + "production", cluster + "test, drills: true")
+                .replace("  groups:\n", "  groups:\n    \"@drill-organisers\": [taro, jiro]\n")
+                .replace("shipped: [node-replace]", "shipped: [nodes, incident, batch]")
+                .replace("production, account: prod,", "production,")
+                .replace(
+                    "    environment: production\n", "    environment: test\n    drills: true\n")
+                .replace("approvers: [", "approvers: [\"@drill-organisers\", ")
+            + "drills: { organisers: \"@drill-organisers\" }\n");
     sandbox.startApplications();
   }
 
   private String scenario(String target, String runbook, String node) throws IOException {
     String text =
         """
-      drill: node-lost
-      target: %s
-      abort-word: ひまわり
-      injects:
-        - { at: 0s, fault: { runbook: %s, with: { node: %s } } }
-        - { at: 1s, alert: { title: 決済の Pod が Pending, severity: sev3 } }
-        - { at: 2s, sign: A release went out }
-        - { at: 3s, press: Are payments failing? }
-      expect: { severity: sev2 }
-      """
+        drill: node-lost
+        target: %s
+        abort-word: ひまわり
+        injects:
+          - { at: 0s, fault: { runbook: %s, with: { node: %s } } }
+          - { at: 1s, alert: { title: 決済の Pod が Pending, severity: sev3 } }
+          - { at: 2s, sign: A release went out }
+          - { at: 3s, press: Are payments failing? }
+        expect: { severity: sev2 }
+        """
             .formatted(target, runbook, node);
     return Files.writeString(folder.resolve(target + runbook + ".yaml"), text).toString();
   }

@@ -88,13 +88,13 @@ final class FleetIT {
 
   private static String runner(SshHosts hosts, List<String> names) {
     return """
-        runners:
-          fleet:
-            ssh: { hosts: %s, known-hosts: "%s" }
-            identities: { deploy: { user: deploy, key: "file:%s" } }
-            runbooks: [update-fleet]
-            targets: [prod-a]
-        """
+    runners:
+      fleet:
+        ssh: { hosts: %s, known-hosts: "%s" }
+        identities: { deploy: { user: deploy, key: "file:%s" } }
+        runbooks: [update-fleet]
+        targets: [prod-a]
+    """
         .formatted(Json.write(names), hosts.knownHosts(), hosts.key("deploy"));
   }
 }

@@ -132,10 +132,8 @@ final class FollowedBranchIT {
     String system =
         "  forge: { kind: gitea, url: \"%s\", repositories: { team: { project: acme/runbooks } } }\n"
             .formatted(gitea.url());
-    sandbox.configure(
-        yaml ->
-            yaml.replace("runbooks: []", settings)
-                .replace("\nsystems:\n", "\nsystems:\n" + system));
+    sandbox.configure(yaml ->
+        yaml.replace("runbooks: []", settings).replace("\nsystems:\n", "\nsystems:\n" + system));
     sandbox.startApplications();
   }
 

@@ -59,13 +59,12 @@ final class ImageIT {
     Pattern.compile("name: (MICRONAUT_\\w+), value: \"?(.+?)\"? }$", Pattern.MULTILINE)
         .matcher(Files.readString(DEPLOY.resolve("chart/tasuki/templates/_pod.tpl")))
         .results()
-        .forEach(
-            set ->
-                variables.put(
-                    set.group(1),
-                    set.group(2)
-                        .replace("8080", String.valueOf(port))
-                        .replace("/run/secrets/{{ . }}", folder.toString())));
+        .forEach(set ->
+            variables.put(
+                set.group(1),
+                set.group(2)
+                    .replace("8080", String.valueOf(port))
+                    .replace("/run/secrets/{{ . }}", folder.toString())));
     variables.put("JDK_JAVA_OPTIONS", ClassArchives.shared().optionsWith("starter"));
     return variables;
   }

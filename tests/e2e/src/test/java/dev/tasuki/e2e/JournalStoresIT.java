@@ -97,10 +97,9 @@ final class JournalStoresIT {
       String key = "journal/" + JournalNames.segment(1);
       var first = s3.headObject(head -> head.bucket("audit").key(key));
       assertThat(first.objectLockModeAsString()).isEqualTo("COMPLIANCE");
-      assertThatThrownBy(
-              () ->
-                  s3.deleteObject(
-                      delete -> delete.bucket("audit").key(key).versionId(first.versionId())))
+      assertThatThrownBy(() ->
+              s3.deleteObject(
+                  delete -> delete.bucket("audit").key(key).versionId(first.versionId())))
           .isInstanceOf(S3Exception.class);
     }
   }
@@ -130,10 +129,9 @@ final class JournalStoresIT {
           JournalEntry shared = JournalEntry.of("note", Instant.now(), "", "花子", Map.of());
           CompletableFuture.allOf(
                   writers.stream()
-                      .flatMap(
-                          writer ->
-                              Stream.of(shared, shared.once(UUID.randomUUID().toString()))
-                                  .map(writer::report))
+                      .flatMap(writer ->
+                          Stream.of(shared, shared.once(UUID.randomUUID().toString()))
+                              .map(writer::report))
                       .toArray(CompletableFuture<?>[]::new))
               .get();
           betweenRounds.happen();

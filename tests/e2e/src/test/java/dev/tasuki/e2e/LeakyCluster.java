@@ -85,19 +85,18 @@ final class LeakyCluster implements AutoCloseable {
     Files.writeString(
         sandbox.folder().resolve("leaky"),
         """
-    apiVersion: v1
-    kind: Config
-    current-context: x
-    contexts: [{ name: x, context: { cluster: c, user: u } }]
-    clusters: [{ name: c, cluster: { server: "%s" } }]
-    users: [{ name: u, user: { token: t } }]
-    """
+        apiVersion: v1
+        kind: Config
+        current-context: x
+        contexts: [{ name: x, context: { cluster: c, user: u } }]
+        clusters: [{ name: c, cluster: { server: "%s" } }]
+        users: [{ name: u, user: { token: t } }]
+        """
             .formatted(http.url()));
-    sandbox.configure(
-        yaml ->
-            yaml.replace(
-                "\nclusters:\n",
-                "\nclusters:\n  leaky: { environment: staging, kubeconfig: leaky, context: x }\n"));
+    sandbox.configure(yaml ->
+        yaml.replace(
+            "\nclusters:\n",
+            "\nclusters:\n  leaky: { environment: staging, kubeconfig: leaky, context: x }\n"));
   }
 
   private String plant(String text) {

@@ -67,10 +67,9 @@ final class LongRunIT {
       assertThat(executions)
           .filteredOn(WorkflowExecutionMetadata::getStatus, completed())
           .singleElement()
-          .satisfies(
-              last ->
-                  assertThat(tags(last))
-                      .contains(RunTags.tag(RunState.DONE), "rules:" + RuleChange.LATEST));
+          .satisfies(last ->
+              assertThat(tags(last))
+                  .contains(RunTags.tag(RunState.DONE), "rules:" + RuleChange.LATEST));
     }
   }
 

@@ -113,13 +113,12 @@ final class MainJobIT {
             .map(line -> Json.read(line, JsonNode.class))
             .toList();
     assertThat(lines)
-        .anyMatch(
-            line ->
-                line.path("message")
-                        .asText()
-                        .startsWith("kubernetes.cordon at " + line.path("step").asText() + " of")
-                    && line.path("run").asText().equals(run)
-                    && line.path("target").asText().equals("prod-a"));
+        .anyMatch(line ->
+            line.path("message")
+                    .asText()
+                    .startsWith("kubernetes.cordon at " + line.path("step").asText() + " of")
+                && line.path("run").asText().equals(run)
+                && line.path("target").asText().equals("prod-a"));
     assertThat(lines)
         .extracting(line -> line.path("trace_id").asText())
         .contains(HexFormat.of().formatHex(path.getFirst().getTraceId().toByteArray()));

@@ -100,12 +100,10 @@ final class ManyAccountsIT {
                           "secret-access-key",
                           "file:" + key))));
     }
-    sandbox.configure(
-        yaml ->
-            yaml.replace("\naccounts:\n", accounts)
-                .replace(
-                    "verbs: [execute],",
-                    "verbs: [execute, diagnose], environments: [production],"));
+    sandbox.configure(yaml ->
+        yaml.replace("\naccounts:\n", accounts)
+            .replace(
+                "verbs: [execute],", "verbs: [execute, diagnose], environments: [production],"));
     sandbox.startApplications();
   }
 
@@ -133,13 +131,13 @@ final class ManyAccountsIT {
         .aws()
         .play(
             """
-        answers:
-          - { operation: eks:ListClusters, answer: { clusters: ["${account}/${region}"] } }
-        faults:
-          - { operation: eks:ListClusters, account: "111111111111", fault: slow, for: 15s }
-          - { operation: eks:ListClusters, account: "121212121212", fault: denied }
-          - { operation: eks:ListClusters, account: "131313131313", fault: throttled, times: 6 }
-        """);
+            answers:
+              - { operation: eks:ListClusters, answer: { clusters: ["${account}/${region}"] } }
+            faults:
+              - { operation: eks:ListClusters, account: "111111111111", fault: slow, for: 15s }
+              - { operation: eks:ListClusters, account: "121212121212", fault: denied }
+              - { operation: eks:ListClusters, account: "131313131313", fault: throttled, times: 6 }
+            """);
     List<String> unread = List.of("a11", "a12", FORBIDDEN);
     RunView view = run("many-accounts", Map.of("accounts", ACCOUNTS));
     assertThat(view.results().outputs().get("unread")).isEqualTo(unread);
@@ -165,13 +163,13 @@ final class ManyAccountsIT {
         .aws()
         .play(
             """
-        answers:
-          - { operation: eks:DescribeCluster, times: 2, answer: { cluster: { status: CREATING } } }
-          - { operation: eks:DescribeCluster, answer: { cluster: { status: ACTIVE } } }
-          - { operation: cloudwatch:GetMetricData, times: 1, answer: {} }
-          - operation: cloudwatch:GetMetricData
-            answer: { MetricDataResults: [{ Timestamps: ["${now}"], Values: [41.5] }] }
-        """);
+            answers:
+              - { operation: eks:DescribeCluster, times: 2, answer: { cluster: { status: CREATING } } }
+              - { operation: eks:DescribeCluster, answer: { cluster: { status: ACTIVE } } }
+              - { operation: cloudwatch:GetMetricData, times: 1, answer: {} }
+              - operation: cloudwatch:GetMetricData
+                answer: { MetricDataResults: [{ Timestamps: ["${now}"], Values: [41.5] }] }
+            """);
     assertThat(run("waiting", Map.of()).results().outputs())
         .isEqualTo(Map.of("status", "ACTIVE", "load", 41.5));
   }
@@ -201,33 +199,29 @@ final class ManyAccountsIT {
         AwsServices.names().stream()
             .map(AwsServices::of)
             .sorted(Comparator.comparingInt(service -> -service.operationNames().size()))
-            .flatMap(
-                service ->
-                    service.operationNames().stream()
-                        .filter(
-                            name ->
-                                !service.row(name).risk().changes()
-                                    && service.row(name).refused().isEmpty())
-                        .filter(
-                            name ->
-                                service.shape(service.operation(name).input()).members().stream()
-                                    .noneMatch(AwsShape.Member::required))
-                        .limit(1)
-                        .map(
-                            name ->
-                                Map.<String, Object>of(
-                                    "id",
-                                    service.name().replace("-", "") + "Read",
-                                    "action",
-                                    "aws.call",
-                                    "with",
-                                    Map.of(
-                                        "service",
-                                        service.name(),
-                                        "operation",
-                                        name,
-                                        "region",
-                                        "${region}"))))
+            .flatMap(service ->
+                service.operationNames().stream()
+                    .filter(name ->
+                        !service.row(name).risk().changes()
+                            && service.row(name).refused().isEmpty())
+                    .filter(name ->
+                        service.shape(service.operation(name).input()).members().stream()
+                            .noneMatch(AwsShape.Member::required))
+                    .limit(1)
+                    .map(name ->
+                        Map.<String, Object>of(
+                            "id",
+                            service.name().replace("-", "") + "Read",
+                            "action",
+                            "aws.call",
+                            "with",
+                            Map.of(
+                                "service",
+                                service.name(),
+                                "operation",
+                                name,
+                                "region",
+                                "${region}"))))
             .limit(25)
             .toList();
     Map<String, Object> loop =

@@ -81,35 +81,30 @@ final class McpServerIT {
     leaky = new LeakyCluster();
     leaky.addTo(sandbox);
     issuer = new FakeIssuer();
-    sandbox.configure(
-        yaml ->
-            yaml.replace("shipped: [node-replace]", "shipped: [node-replace, workload-diagnose]"));
-    sandbox.configure(
-        yaml ->
-            yaml
-                + "api:\n  issuers: { company: { url: \"%s\", audience: tasuki, subjects: { hanako: u-1 } } }\n"
-                    .formatted(issuer.url())
-                + "  clients:\n"
-                + client(
-                    HOLMES,
-                    "{ sign-in: { issuer: company, claims: { azp: hosted }, scopes: [mcp] } }")
-                + client(HELPER, "{ acts-for: [hanako, jiro] }")
-                + client(READER, "{}")
-                    .replace("prod-a", "leaky")
-                    .replace(CORDON, "workload-diagnose")
-                + client(FLOOD, "{ per-hour: 3 }"));
+    sandbox.configure(yaml ->
+        yaml.replace("shipped: [node-replace]", "shipped: [node-replace, workload-diagnose]"));
+    sandbox.configure(yaml ->
+        yaml
+            + "api:\n  issuers: { company: { url: \"%s\", audience: tasuki, subjects: { hanako: u-1 } } }\n"
+                .formatted(issuer.url())
+            + "  clients:\n"
+            + client(
+                HOLMES, "{ sign-in: { issuer: company, claims: { azp: hosted }, scopes: [mcp] } }")
+            + client(HELPER, "{ acts-for: [hanako, jiro] }")
+            + client(READER, "{}").replace("prod-a", "leaky").replace(CORDON, "workload-diagnose")
+            + client(FLOOD, "{ per-hour: 3 }"));
     sandbox.startApplications();
   }
 
   private static String client(DemoPerson agent, String settings) {
     return """
-            %s:
-              tokens: [{ hash: "%s", expires: 2999-01-01 }]
-              runbooks: [node-replace, %s]
-              targets: [prod-a]
-              modes: [diagnose, execute]
-              agent: %s
-        """
+        %s:
+          tokens: [{ hash: "%s", expires: 2999-01-01 }]
+          runbooks: [node-replace, %s]
+          targets: [prod-a]
+          modes: [diagnose, execute]
+          agent: %s
+    """
         .formatted(agent.name().substring(4), Json.digestOfText(agent.token()), CORDON, settings);
   }
 
@@ -491,10 +486,9 @@ final class McpServerIT {
     assertThat(refusal(hosted, "describe_runbook", Map.of("runbook", "db-failover")))
         .contains(HOLMES.name(), "among its runbooks");
     assertThat(List.of("runs/a/decisions", "runs/a/fixes/0", "sessions", "sign-in-links"))
-        .allSatisfy(
-            path ->
-                assertThat(sandbox.api().post("/api/v1/" + path, hosted, "{}").status())
-                    .isEqualTo(401));
+        .allSatisfy(path ->
+            assertThat(sandbox.api().post("/api/v1/" + path, hosted, "{}").status())
+                .isEqualTo(401));
     assertThat(sandbox.api().post("/api/v1/mcp", member, "{}").body()).contains("is no AI agent");
   }
 

@@ -119,18 +119,18 @@ final class MonitoringFilesTest {
 
   private static final String MERGING_RULES =
       """
-  groups:
-    - name: shop
-      rules:
-        - &down
-          alert: Down
-          expr: vector(1)
-          labels: &page { severity: critical, tier: web }
-        - <<: *down
-          alert: StillDown
-        - <<: [{ alert: First }, *down]
-          labels: { <<: *page, tier: db }
-  """;
+      groups:
+        - name: shop
+          rules:
+            - &down
+              alert: Down
+              expr: vector(1)
+              labels: &page { severity: critical, tier: web }
+            - <<: *down
+              alert: StillDown
+            - <<: [{ alert: First }, *down]
+              labels: { <<: *page, tier: db }
+      """;
 
   /** promtool is asked whether the alerts are those that Tasuki expects. */
   @Test
@@ -139,18 +139,17 @@ final class MonitoringFilesTest {
     assertThat(rules.add(MERGING_RULES)).isTrue();
     List<?> expected =
         rules.posts().stream()
-            .map(
-                post ->
-                    Map.of(
-                        "eval_time",
-                        "1m",
-                        "alertname",
-                        post.rule(),
-                        "exp_alerts",
-                        List.of(
-                            Map.of(
-                                "exp_labels",
-                                Json.read(post.body(), JsonNode.class).at("/alerts/0/labels")))))
+            .map(post ->
+                Map.of(
+                    "eval_time",
+                    "1m",
+                    "alertname",
+                    post.rule(),
+                    "exp_alerts",
+                    List.of(
+                        Map.of(
+                            "exp_labels",
+                            Json.read(post.body(), JsonNode.class).at("/alerts/0/labels")))))
             .toList();
     Files.writeString(folder.resolve("rules.yml"), MERGING_RULES);
     Files.writeString(
@@ -188,8 +187,7 @@ final class MonitoringFilesTest {
 
     assertThat(rules.posts())
         .hasSize(3)
-        .allSatisfy(
-            post ->
-                assertThat(post.body()).contains("\"team\":\"shop\"", "\"severity\":\"critical\""));
+        .allSatisfy(post ->
+            assertThat(post.body()).contains("\"team\":\"shop\"", "\"severity\":\"critical\""));
   }
 }

@@ -58,13 +58,13 @@ final class OidcIT {
   private static final String WITH_AGENT =
       SETTINGS
           + """
-        hosted:
-          runbooks: []
-          targets: []
-          modes: []
-          agent: { sign-in: { issuer: company, claims: { azp: hosted, groups: sre } } }
-    links: { starter: "https://tasuki.example.com" }
-    """;
+              hosted:
+                runbooks: []
+                targets: []
+                modes: []
+                agent: { sign-in: { issuer: company, claims: { azp: hosted, groups: sre } } }
+          links: { starter: "https://tasuki.example.com" }
+          """;
   private static final String MCP = "https://tasuki.example.com/api/v1/mcp";
 
   @AutoClose private final FakeIssuer issuer = new FakeIssuer();
@@ -142,11 +142,10 @@ final class OidcIT {
                 hanako().subject("u-2"),
                 subject("pipeline"),
                 subject("pipeline").claim("ref", "main2")))
-        .allSatisfy(
-            claims ->
-                assertThat(starter.who(issuer.token(claims)))
-                    .as("%s", claims.build())
-                    .isEqualTo("UNAUTHENTICATED"));
+        .allSatisfy(claims ->
+            assertThat(starter.who(issuer.token(claims)))
+                .as("%s", claims.build())
+                .isEqualTo("UNAUTHENTICATED"));
     SignedJWT symmetric = new SignedJWT(new JWSHeader(JWSAlgorithm.HS256), hanako().build());
     symmetric.sign(new MACSigner(new byte[32]));
     String head = issuer.token(hanako()).split("\\.", -1)[0];
@@ -250,12 +249,11 @@ final class OidcIT {
                 issuer.token(ofHostedClient().claim("azp", null)),
                 issuer.token(ofHostedClient().expirationTime(Date.from(NOW.minusSeconds(100)))),
                 FakeIssuer.token(ofHostedClient(), FakeIssuer.newKey("first"))))
-        .allSatisfy(
-            token ->
-                assertThatThrownBy(() -> identities.atMcpEndpoint(token))
-                    .isInstanceOfSatisfying(
-                        RunbookException.class,
-                        e -> assertThat(e.error()).isEqualTo(RunbookError.UNAUTHENTICATED)));
+        .allSatisfy(token ->
+            assertThatThrownBy(() -> identities.atMcpEndpoint(token))
+                .isInstanceOfSatisfying(
+                    RunbookException.class,
+                    e -> assertThat(e.error()).isEqualTo(RunbookError.UNAUTHENTICATED)));
   }
 
   @Test

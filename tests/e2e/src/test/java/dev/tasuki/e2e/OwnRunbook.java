@@ -64,9 +64,8 @@ record OwnRunbook(Sandbox sandbox, String id) implements AutoCloseable {
   /** Makes a folder that the sandbox takes its runbooks from. */
   static Path runbooksIn(Path folder, Sandbox sandbox) throws IOException {
     Path runbooks = Files.createDirectory(folder.resolve("runbooks"));
-    sandbox.configure(
-        yaml ->
-            yaml.replace("runbooks: []", "runbooks: [" + Json.write(runbooks.toString()) + "]"));
+    sandbox.configure(yaml ->
+        yaml.replace("runbooks: []", "runbooks: [" + Json.write(runbooks.toString()) + "]"));
     return runbooks;
   }
 

@@ -58,12 +58,11 @@ final class PauseIT {
             configuration, Secrets.of(Map.of()), Journal.NONE, InstantSource.system())
         .read()
         .board()
-        .filter(
-            board ->
-                board.paused().stream()
-                    .map(Pause::name)
-                    .toList()
-                    .equals(List.of(sandbox.clusterName())))
+        .filter(board ->
+            board.paused().stream()
+                .map(Pause::name)
+                .toList()
+                .equals(List.of(sandbox.clusterName())))
         .isPresent();
   }
 

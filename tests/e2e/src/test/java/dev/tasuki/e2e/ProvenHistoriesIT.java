@@ -129,10 +129,10 @@ final class ProvenHistoriesIT {
             .replace(
                 "  may:\n",
                 """
-          may:
-            - { verbs: [view], who: [hanako] }
-            - { verbs: [view], who: [taro], runbooks: [node-replace] }
-        """);
+                  may:
+                    - { verbs: [view], who: [hanako] }
+                    - { verbs: [view], who: [taro], runbooks: [node-replace] }
+                """);
   }
 
   private void useKeys(boolean encrypt, String... keys) throws IOException {
@@ -183,28 +183,27 @@ final class ProvenHistoriesIT {
   private void writeToDatabase() throws IOException, InterruptedException {
     int rows =
         new TemporalDatabase(sandbox)
-            .edit(
-                event -> {
-                  if (event.hasActivityTaskCompletedEventAttributes()
-                      && event.toString().contains(editedAnswer)) {
-                    replace(
-                        event
-                            .getActivityTaskCompletedEventAttributesBuilder()
-                            .getResultBuilder()
-                            .getPayloadsBuilder(0),
-                        "\"changed\":true",
-                        "\"changed\":false");
-                  } else if (event.hasWorkflowExecutionSignaledEventAttributes()
-                      && event.toString().contains(editedDecision)) {
-                    replace(
-                        event
-                            .getWorkflowExecutionSignaledEventAttributesBuilder()
-                            .getInputBuilder()
-                            .getPayloadsBuilder(0),
-                        "\"deny\"",
-                        "\"approve\"");
-                  }
-                });
+            .edit(event -> {
+              if (event.hasActivityTaskCompletedEventAttributes()
+                  && event.toString().contains(editedAnswer)) {
+                replace(
+                    event
+                        .getActivityTaskCompletedEventAttributesBuilder()
+                        .getResultBuilder()
+                        .getPayloadsBuilder(0),
+                    "\"changed\":true",
+                    "\"changed\":false");
+              } else if (event.hasWorkflowExecutionSignaledEventAttributes()
+                  && event.toString().contains(editedDecision)) {
+                replace(
+                    event
+                        .getWorkflowExecutionSignaledEventAttributesBuilder()
+                        .getInputBuilder()
+                        .getPayloadsBuilder(0),
+                    "\"deny\"",
+                    "\"approve\"");
+              }
+            });
     assertThat(rows).isEqualTo(2);
   }
 

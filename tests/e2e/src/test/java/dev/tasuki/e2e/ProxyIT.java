@@ -114,12 +114,11 @@ final class ProxyIT {
     try (SandboxBehindProxy behind = new SandboxBehindProxy(sandbox, proxy, folder)) {
       Map<String, String> found = doctor(behind.yaml, sandbox, variables());
       assertThat(parts)
-          .allSatisfy(
-              part ->
-                  assertThat(found.get(part))
-                      .as("%s of %s", part, found)
-                      .startsWith("good")
-                      .contains(way));
+          .allSatisfy(part ->
+              assertThat(found.get(part))
+                  .as("%s of %s", part, found)
+                  .startsWith("good")
+                  .contains(way));
       assertThat(found.get("slack.app-token")).startsWith("good").contains("was opened", way);
       assertThat(proxy.tunnelled()).containsAll(SandboxBehindProxy.SERVERS);
       assertThat(behind.asked).containsOnly("HEAD /");
@@ -129,20 +128,18 @@ final class ProxyIT {
       wrong.put("TASUKI_OUTBOUND_NO_PROXY", sandbox.temporalAddress());
       Map<String, String> refused = doctor(behind.yaml, sandbox, wrong);
       assertThat(parts)
-          .allSatisfy(
-              part ->
-                  assertThat(refused.get(part))
-                      .as("%s of %s", part, refused)
-                      .startsWith("degraded")
-                      .contains("the proxy refused the login"));
+          .allSatisfy(part ->
+              assertThat(refused.get(part))
+                  .as("%s of %s", part, refused)
+                  .startsWith("degraded")
+                  .contains("the proxy refused the login"));
       assertThat(found.get("outbound.proxy")).startsWith("good");
       assertThat(refused.get("outbound.proxy")).startsWith("degraded: the proxy refused the login");
       assertThat(List.of("accounts.prod", "clusters.prod-a", "systems.alerts"))
-          .allSatisfy(
-              part ->
-                  assertThat(refused.get(part))
-                      .contains("outbound.proxy-password")
-                      .doesNotContain("check that it runs", "fix its credentials"));
+          .allSatisfy(part ->
+              assertThat(refused.get(part))
+                  .contains("outbound.proxy-password")
+                  .doesNotContain("check that it runs", "fix its credentials"));
       assertThat(refused.get("slack.bot-token")).contains("the proxy refused the login");
     }
   }

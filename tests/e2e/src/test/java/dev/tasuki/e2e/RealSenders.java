@@ -122,11 +122,11 @@ final class RealSenders implements AutoCloseable {
         Files.writeString(
             folder.resolve("alertmanager.yml"),
             """
-      route: { receiver: tasuki, group_wait: 0s, group_interval: 1s, repeat_interval: 1s }
-      receivers:
-        - name: tasuki
-          webhook_configs: [{ url: "%s/alerts/main", http_config: { authorization: { credentials: "%s" } } }]
-      """
+            route: { receiver: tasuki, group_wait: 0s, group_interval: 1s, repeat_interval: 1s }
+            receivers:
+              - name: tasuki
+                webhook_configs: [{ url: "%s/alerts/main", http_config: { authorization: { credentials: "%s" } } }]
+            """
                 .formatted(sandbox.starterUrl(), sandbox.alertToken()));
     Files.writeString(
         folder.resolve("rules.yml"),
@@ -135,10 +135,10 @@ final class RealSenders implements AutoCloseable {
         Files.writeString(
             folder.resolve("prometheus.yml"),
             """
-      global: { evaluation_interval: 1s, external_labels: { cluster: prod-a } }
-      rule_files: [rules.yml]
-      alerting: { alertmanagers: [{ static_configs: [{ targets: ["%s"] }] }] }
-      """
+            global: { evaluation_interval: 1s, external_labels: { cluster: prod-a } }
+            rule_files: [rules.yml]
+            alerting: { alertmanagers: [{ static_configs: [{ targets: ["%s"] }] }] }
+            """
                 .formatted(address));
     try (var _ =
             start(

@@ -181,11 +181,10 @@ final class ReloadIT {
 
     sandbox
         .systems()
-        .inject(
-            (request, usual) ->
-                Optional.of(request)
-                    .filter(one -> !one.path().contains("/schedules/"))
-                    .map(_ -> usual.get()));
+        .inject((request, usual) ->
+            Optional.of(request)
+                .filter(one -> !one.path().contains("/schedules/"))
+                .map(_ -> usual.get()));
     sandbox.killWorker();
     sandbox.startWorker();
     var _ =

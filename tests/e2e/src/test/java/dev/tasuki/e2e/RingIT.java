@@ -102,17 +102,15 @@ final class RingIT {
             + account("a12", "Workloads/Prod/Shop", "production")
             + account("a13", "Workloads/Prod", "production")
             + account("a14", "Security", "test");
-    sandbox.configure(
-        yaml ->
-            yaml.replace("\naccounts:\n", accounts)
-                    .replace("shipped: [node-replace]", "shipped: [" + RUNBOOK + "]")
-                    .replace(
-                        "verbs: [execute],",
-                        "verbs: [execute], environments: [production, staging],")
-                    .replace(
-                        "\n  gates:\n",
-                        "\n  gates:\n    - { environments: [staging], approvers: ['@owner'], expires: 2h }\n")
-                + RINGS);
+    sandbox.configure(yaml ->
+        yaml.replace("\naccounts:\n", accounts)
+                .replace("shipped: [node-replace]", "shipped: [" + RUNBOOK + "]")
+                .replace(
+                    "verbs: [execute],", "verbs: [execute], environments: [production, staging],")
+                .replace(
+                    "\n  gates:\n",
+                    "\n  gates:\n    - { environments: [staging], approvers: ['@owner'], expires: 2h }\n")
+            + RINGS);
     sandbox.startApplications();
     runs = Recovery.watching(sandbox);
   }

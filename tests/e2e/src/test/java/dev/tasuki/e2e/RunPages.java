@@ -74,12 +74,11 @@ final class RunPages {
   /** How many elements of what we write match this selector. */
   int elements(String selector) {
     return List.of(SUMMARY, DETAILS, CURRENT).stream()
-        .mapToInt(
-            frame ->
-                page.evaluate(
-                        "document.querySelector('#%s').contentDocument.querySelector('main').querySelectorAll(%s).length"
-                            .formatted(frame, Json.write(selector)))
-                    .asInt())
+        .mapToInt(frame ->
+            page.evaluate(
+                    "document.querySelector('#%s').contentDocument.querySelector('main').querySelectorAll(%s).length"
+                        .formatted(frame, Json.write(selector)))
+                .asInt())
         .sum();
   }
 

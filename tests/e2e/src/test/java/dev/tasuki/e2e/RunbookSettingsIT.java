@@ -144,15 +144,14 @@ final class RunbookSettingsIT {
     for (Map.Entry<String, String> file : OWN_FILES.entrySet()) {
       Files.writeString(runbooks.resolve(file.getKey()), file.getValue());
     }
-    sandbox.configure(
-        yaml ->
-            yaml.replace("language: en", "language: ja")
-                    .replaceFirst(
-                        "  prod-b: \\{ environment: production(.*\n)",
-                        "  prod-b: { environment: staging$1  prod-c: { environment: production$1")
-                + LATER
-                    .replace("NODE", third.node())
-                    .replace("HASH", Json.digestOfText(AGENT.token())));
+    sandbox.configure(yaml ->
+        yaml.replace("language: en", "language: ja")
+                .replaceFirst(
+                    "  prod-b: \\{ environment: production(.*\n)",
+                    "  prod-b: { environment: staging$1  prod-c: { environment: production$1")
+            + LATER
+                .replace("NODE", third.node())
+                .replace("HASH", Json.digestOfText(AGENT.token())));
     sandbox.killWorker();
     sandbox.killStarter();
     sandbox.startApplications();

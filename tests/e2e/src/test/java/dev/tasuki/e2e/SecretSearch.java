@@ -104,18 +104,17 @@ public final class SecretSearch {
         secrets.entrySet().stream()
             .collect(Collectors.groupingBy(secret -> secret.getValue().substring(0, length)));
     List<String> found = new ArrayList<>();
-    places.forEach(
-        (place, content) -> {
-          for (int at = 0; at + length <= content.length(); at++) {
-            for (Map.Entry<String, String> secret :
-                byBeginning.getOrDefault(content.substring(at, at + length), List.of())) {
-              if (content.startsWith(secret.getValue(), at)) {
-                String before = content.substring(Math.max(0, at - 80), at);
-                found.add("%s in %s, behind: %s".formatted(secret.getKey(), place, before));
-              }
-            }
+    places.forEach((place, content) -> {
+      for (int at = 0; at + length <= content.length(); at++) {
+        for (Map.Entry<String, String> secret :
+            byBeginning.getOrDefault(content.substring(at, at + length), List.of())) {
+          if (content.startsWith(secret.getValue(), at)) {
+            String before = content.substring(Math.max(0, at - 80), at);
+            found.add("%s in %s, behind: %s".formatted(secret.getKey(), place, before));
           }
-        });
+        }
+      }
+    });
     assertThat(found).isEmpty();
   }
 
@@ -135,15 +134,14 @@ public final class SecretSearch {
     try (Stream<Path> files = Files.list(sandbox.tokenFile(DemoPerson.HANAKO).getParent())) {
       files
           .filter(file -> !file.getFileName().toString().equals("kubeconfig"))
-          .forEach(
-              file ->
-                  text(file)
-                      .lines()
-                      .map(String::strip)
-                      .filter(line -> line.length() >= SHORTEST && !line.startsWith("-----"))
-                      .filter(line -> !line.startsWith("AKIA"))
-                      .findFirst()
-                      .ifPresent(line -> secrets.put(file.getFileName().toString(), line)));
+          .forEach(file ->
+              text(file)
+                  .lines()
+                  .map(String::strip)
+                  .filter(line -> line.length() >= SHORTEST && !line.startsWith("-----"))
+                  .filter(line -> !line.startsWith("AKIA"))
+                  .findFirst()
+                  .ifPresent(line -> secrets.put(file.getFileName().toString(), line)));
     }
     return secrets;
   }

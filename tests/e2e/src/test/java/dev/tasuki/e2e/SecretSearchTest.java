@@ -18,10 +18,9 @@ final class SecretSearchTest {
 
   @Test
   void aSecretIsFoundAtEitherEndOfAPlace() {
-    assertThatThrownBy(
-            () ->
-                SecretSearch.assertNowhere(
-                    SECRETS, Map.of("log", "same-beginning-of-both-2 and hunter2")))
+    assertThatThrownBy(() ->
+            SecretSearch.assertNowhere(
+                SECRETS, Map.of("log", "same-beginning-of-both-2 and hunter2")))
         .hasMessageContaining("second in log")
         .hasMessageContaining("short in log")
         .hasMessageNotContaining("first in log");

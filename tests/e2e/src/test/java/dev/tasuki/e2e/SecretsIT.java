@@ -104,9 +104,8 @@ final class SecretsIT {
     assertThat(secrets).containsKey("journal-key");
     assertThat(places.get("journal")).contains("kubernetes.cordon", "refusal");
     assertThat(places)
-        .anySatisfy(
-            (place, content) ->
-                assertThat(place + content).startsWith("bundle ").contains("hanako"));
+        .anySatisfy((place, content) ->
+            assertThat(place + content).startsWith("bundle ").contains("hanako"));
     assertThat(places.get("history " + historyOf(places)))
         .as("what is not secret is found in this way")
         .contains("node-replace");

@@ -25,10 +25,9 @@ record SeenInSlack(Sandbox sandbox) {
     Supplier<Optional<ChannelMessage>> look =
         () ->
             slack().messages().reversed().stream()
-                .filter(
-                    message ->
-                        message.metadata().toString().contains(run)
-                            && message.toString().contains(text))
+                .filter(message ->
+                    message.metadata().toString().contains(run)
+                        && message.toString().contains(text))
                 .findFirst();
     var _ = Await.until(Duration.ofMinutes(2), () -> look.get().isPresent());
     return look.get()

@@ -127,9 +127,8 @@ final class ShownRuns implements AutoCloseable {
               "verifies",
               view ->
                   view.steps().stream()
-                      .anyMatch(
-                          step ->
-                              step.path().equals("settled") && step.state() == StepState.RUNNING));
+                      .anyMatch(step ->
+                          step.path().equals("settled") && step.state() == StepState.RUNNING));
     }
 
     RunView awaitHeld() {

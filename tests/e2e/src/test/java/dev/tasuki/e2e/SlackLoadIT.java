@@ -84,11 +84,10 @@ final class SlackLoadIT {
                   PATIENCE,
                   () ->
                       all.get()
-                          .allMatch(
-                              message ->
-                                  message.thread().isPresent()
-                                      ? !message.toString().contains(ApprovalReference.APPROVE)
-                                      : message.text().contains("Result:"))))
+                          .allMatch(message ->
+                              message.thread().isPresent()
+                                  ? !message.toString().contains(ApprovalReference.APPROVE)
+                                  : message.text().contains("Result:"))))
           .isTrue();
       long settled = seconds(began);
       for (int i = 0; i < RUNS; i++) {

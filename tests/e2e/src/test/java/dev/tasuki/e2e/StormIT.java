@@ -72,15 +72,14 @@ final class StormIT {
     try (ExecutorService senders = Executors.newFixedThreadPool(16)) {
       List<CompletableFuture<StarterApi.Answer>> all =
           IntStream.range(0, ALERTS)
-              .mapToObj(
-                  i ->
-                      CompletableFuture.supplyAsync(
-                          () -> {
-                            StarterApi.Answer answer = sandbox.sendAlert(alert(sandbox, i));
-                            answered.incrementAndGet();
-                            return answer;
-                          },
-                          senders))
+              .mapToObj(i ->
+                  CompletableFuture.supplyAsync(
+                      () -> {
+                        StarterApi.Answer answer = sandbox.sendAlert(alert(sandbox, i));
+                        answered.incrementAndGet();
+                        return answer;
+                      },
+                      senders))
               .toList();
       assertThat(Await.until(PATIENCE, () -> answered.get() >= LIMIT - 2)).isTrue();
       sandbox.killStarter();

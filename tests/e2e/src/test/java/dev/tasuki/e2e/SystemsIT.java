@@ -53,21 +53,18 @@ final class SystemsIT {
       Files.writeString(
           OwnRunbook.install("roll-back", folder, sandbox).resolve("measure.yaml"), UNCONFIGURED);
       FakeSystems systems = sandbox.systems();
-      systems.inject(
-          (request, usual) ->
-              Optional.of(
-                  request.query().contains("incident_key=echo")
-                      ? new LoopbackHttp.Response(
-                          401, "text/plain", Content.of(request.header("authorization")))
-                      : usual.get()));
+      systems.inject((request, usual) ->
+          Optional.of(
+              request.query().contains("incident_key=echo")
+                  ? new LoopbackHttp.Response(
+                      401, "text/plain", Content.of(request.header("authorization")))
+                  : usual.get()));
       List<Barrier> answers =
           Stream.of("/silences", "/enqueue", "/issue", "/dispatches")
-              .map(
-                  end ->
-                      systems.hold(
-                          request ->
-                              request.method().equals("POST") && request.path().endsWith(end),
-                          Moment.AFTER_EFFECT))
+              .map(end ->
+                  systems.hold(
+                      request -> request.method().equals("POST") && request.path().endsWith(end),
+                      Moment.AFTER_EFFECT))
               .toList();
       sandbox.startAsProcess(Application.WORKER);
       sandbox.startStarter();

@@ -69,10 +69,9 @@ public final class TraceReceiver implements AutoCloseable {
       Span child = path.getFirst();
       path.addFirst(
           spans.stream()
-              .filter(
-                  span ->
-                      span.getTraceId().equals(child.getTraceId())
-                          && span.getSpanId().equals(child.getParentSpanId()))
+              .filter(span ->
+                  span.getTraceId().equals(child.getTraceId())
+                      && span.getSpanId().equals(child.getParentSpanId()))
               .findFirst()
               .orElseThrow(() -> new AssertionError("no parent of " + child)));
     }

@@ -42,12 +42,10 @@ final class TriageDiagnosesIT {
   @BeforeAll
   static void triage() throws IOException {
     sandbox = TestingTasuki.prepare(folder.resolve("sandbox"));
-    sandbox.configure(
-        yaml ->
-            yaml.replace(
-                    "[node-replace]",
-                    "[node-replace, cluster-dns-recover, incident-initial-response]")
-                + "console: { enabled: true }\n");
+    sandbox.configure(yaml ->
+        yaml.replace(
+                "[node-replace]", "[node-replace, cluster-dns-recover, incident-initial-response]")
+            + "console: { enabled: true }\n");
     sandbox.startApplications();
     hanako = sandbox.person("hanako");
     sandbox
@@ -104,12 +102,11 @@ final class TriageDiagnosesIT {
   }
 
   private static IncidentRun run(String runbook, Predicate<IncidentRun> wanted) {
-    return await(
-        () ->
-            incident().runs().stream()
-                .filter(it -> it.runbook().equals(runbook))
-                .filter(wanted)
-                .findFirst());
+    return await(() ->
+        incident().runs().stream()
+            .filter(it -> it.runbook().equals(runbook))
+            .filter(wanted)
+            .findFirst());
   }
 
   @Test
@@ -129,14 +126,12 @@ final class TriageDiagnosesIT {
         .containsEntry("patience", "PT5S");
     FakeSlack slack = sandbox.slack().fake();
     ChannelMessage offer =
-        await(
-            () ->
-                slack.messages(incident().channel()).stream()
-                    .filter(
-                        it ->
-                            Stream.of(diagnosis, RunButtons.FIX)
-                                .allMatch(Json.write(it.blocks())::contains))
-                    .findFirst());
+        await(() ->
+            slack.messages(incident().channel()).stream()
+                .filter(it ->
+                    Stream.of(diagnosis, RunButtons.FIX)
+                        .allMatch(Json.write(it.blocks())::contains))
+                .findFirst());
     slack.waitLonger();
     slack.clickAs(hanako.slackUser(), offer.ts(), RunButtons.FIX);
 

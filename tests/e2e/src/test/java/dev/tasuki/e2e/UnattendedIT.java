@@ -148,12 +148,12 @@ final class UnattendedIT {
         .aws()
         .play(
             """
-        answers:
-          - operation: iam:SimulatePrincipalPolicy
-            answer: { EvaluationResults: [] }
-          - operation: autoscaling:DescribeAccountLimits
-            answer: { MaxNumberOfAutoScalingGroups: 200, NumberOfAutoScalingGroups: 200 }
-        """);
+            answers:
+              - operation: iam:SimulatePrincipalPolicy
+                answer: { EvaluationResults: [] }
+              - operation: autoscaling:DescribeAccountLimits
+                answer: { MaxNumberOfAutoScalingGroups: 200, NumberOfAutoScalingGroups: 200 }
+            """);
     handle("readiness").trigger();
     String message = await(() -> here.said("Readiness"), all -> !all.isEmpty()).getFirst();
 
@@ -521,11 +521,10 @@ answers:
     assertThat(
             List.of(
                 hanako.get("/console/status").text(), new Cli(sandbox, "hanako").say("schedules")))
-        .allSatisfy(
-            it ->
-                assertThat(it)
-                    .contains("needs attention", "check failed")
-                    .contains("01:30 America/New_York"));
+        .allSatisfy(it ->
+            assertThat(it)
+                .contains("needs attention", "check failed")
+                .contains("01:30 America/New_York"));
 
     StarterApi management =
         new StarterApi("http://127.0.0.1:" + sandbox.ports().starterManagement());

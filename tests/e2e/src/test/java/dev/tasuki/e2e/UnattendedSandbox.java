@@ -121,11 +121,11 @@ final class UnattendedSandbox implements AutoCloseable {
                 .replace(
                     "  may:\n",
                     """
-                  may:
-                    - { verbs: [execute], who: ["schedule:aside", "schedule:grow"] }
-                    - { verbs: [view], who: ["@sre-oncall"] }
-                    - { verbs: [view], runbooks: [look], who: [jiro] }
-                """)
+                      may:
+                        - { verbs: [execute], who: ["schedule:aside", "schedule:grow"] }
+                        - { verbs: [view], who: ["@sre-oncall"] }
+                        - { verbs: [view], runbooks: [look], who: [jiro] }
+                    """)
             + resource("tasuki.yml")
                 .formatted(
                     issuer.url(),

@@ -45,7 +45,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class UnattendedScriptsIT {
   private static final String ON_ALERT =
       """
-      { source: any, when: 'alert.name.startsWith("Disk")', target: prod-a, with: { folder: "${alert.labels.folder}" }, start: execute }""";
+      { source: any, when: 'alert.name.startsWith("Disk")', target: prod-a, with: { folder: "${alert.labels.folder}" }, start: execute }\
+      """;
 
   @TempDir private static Path folder;
   @AutoClose private static SshHosts hosts;
@@ -73,27 +74,26 @@ final class UnattendedScriptsIT {
     runbooks = OwnRunbook.runbooksIn(folder, sandbox);
     write("clean-up", ON_ALERT);
     String keys = HistoryLines.of(sandbox, Instant.EPOCH, true, "history-1");
-    sandbox.configure(
-        yaml ->
-            yaml.replace("\nkeys:\n", "\nkeys:\n" + keys)
-                    .replace(
-                        "\n  may:\n",
-                        """
+    sandbox.configure(yaml ->
+        yaml.replace("\nkeys:\n", "\nkeys:\n" + keys)
+                .replace(
+                    "\n  may:\n",
+                    """
 
-              standing: [{ runbooks: [clean-up, nightly], targets: [prod-a] }]
-              may:
-                - { verbs: [execute], who: ["schedule:nightly"] }
-            """)
-                + """
-        storms: { runs-per-hour: 100, loop-after: 20 }
-        runners:
-          web:
-            ssh: { hosts: ["%s"], known-hosts: "%s" }
-            identities: { deploy: { user: deploy, key: "file:%s" } }
-            runbooks: [clean-up, nightly]
-            targets: [prod-a]
-        """
-                    .formatted(web.address(), hosts.knownHosts(), hosts.key("deploy")));
+                      standing: [{ runbooks: [clean-up, nightly], targets: [prod-a] }]
+                      may:
+                        - { verbs: [execute], who: ["schedule:nightly"] }
+                    """)
+            + """
+            storms: { runs-per-hour: 100, loop-after: 20 }
+            runners:
+              web:
+                ssh: { hosts: ["%s"], known-hosts: "%s" }
+                identities: { deploy: { user: deploy, key: "file:%s" } }
+                runbooks: [clean-up, nightly]
+                targets: [prod-a]
+            """
+                .formatted(web.address(), hosts.knownHosts(), hosts.key("deploy")));
     sandbox.startApplications();
   }
 
@@ -127,10 +127,10 @@ final class UnattendedScriptsIT {
     return sandbox
         .sendAlert(
             """
-        { "version": "4", "status": "firing", "alerts": [{
-            "status": "firing", "startsAt": "%s", "fingerprint": "%s", "annotations": {},
-            "labels": { "alertname": "%s", "cluster": "prod-a", "folder": "%s" } }] }
-        """
+            { "version": "4", "status": "firing", "alerts": [{
+                "status": "firing", "startsAt": "%s", "fingerprint": "%s", "annotations": {},
+                "labels": { "alertname": "%s", "cluster": "prod-a", "folder": "%s" } }] }
+            """
                 .formatted(Instant.now(), Rerun.key(name + label), name, label))
         .runs()
         .getFirst();

@@ -181,26 +181,26 @@ final class UpIT {
       Files.writeString(
           runbooks.resolve("flag-read.yaml"),
           """
-        runbook: flag-read
-        title: Read a flag
-        category: workload
-        owner: "@team"
-        target: cluster
-        parameters:
-          flag: { type: name, default: usual, description: The flag }
-        steps:
-          - id: read
-            action: http.request
-            with: { system: flags, method: GET, path: "/flags/{flag}", params: { flag: "${params.flag}" } }
-        """);
+          runbook: flag-read
+          title: Read a flag
+          category: workload
+          owner: "@team"
+          target: cluster
+          parameters:
+            flag: { type: name, default: usual, description: The flag }
+          steps:
+            - id: read
+              action: http.request
+              with: { system: flags, method: GET, path: "/flags/{flag}", params: { flag: "${params.flag}" } }
+          """);
       Files.writeString(
           settings,
           """
-        systems:
-          flags: { kind: http, url: "%s", requests: [{ method: GET, path: "/flags/{flag}" }] }
-        runbook-settings:
-          flag-read: { parameters: { flag: ours } }
-        """
+          systems:
+            flags: { kind: http, url: "%s", requests: [{ method: GET, path: "/flags/{flag}" }] }
+          runbook-settings:
+            flag-read: { parameters: { flag: ours } }
+          """
               .formatted(flags.url()));
       assertThat(Await.until(PATIENCE, () -> printed().contains("really call them: flags")))
           .as(this::printed)

@@ -259,10 +259,10 @@ final class WorkflowHandlerIT {
       delimiter = '|',
       textBlock =
           """
-      inputs: { b: string, a: int, c: optional bool } | [json/plain {"a":1,"b":"注文"}]
-      inputs: { b: string, a: int, c: optional bool }, arguments: [b, c, a] | [json/plain "注文", binary/null , json/plain 1]
-      inputs: {} | []
-      """)
+          inputs: { b: string, a: int, c: optional bool } | [json/plain {"a":1,"b":"注文"}]
+          inputs: { b: string, a: int, c: optional bool }, arguments: [b, c, a] | [json/plain "注文", binary/null , json/plain 1]
+          inputs: {} | []
+          """)
   void argumentsArePlainJsonWithoutHeaders(String declared, String sent) {
     Trial step = new Trial(USUAL + ", " + declared);
     step.input.putAll(Map.of("a", 1, "b", "注文"));
@@ -275,11 +275,10 @@ final class WorkflowHandlerIT {
             .getWorkflowExecutionStartedEventAttributes();
     assertThat(
             start.getInput().getPayloadsList().stream()
-                .map(
-                    it ->
-                        it.getMetadataOrThrow("encoding").toStringUtf8()
-                            + " "
-                            + it.getData().toStringUtf8())
+                .map(it ->
+                    it.getMetadataOrThrow("encoding").toStringUtf8()
+                        + " "
+                        + it.getData().toStringUtf8())
                 .toList())
         .hasToString(sent);
     assertThat(start.getHeader().getFieldsMap()).isEmpty();
@@ -290,15 +289,15 @@ final class WorkflowHandlerIT {
       delimiter = '|',
       textBlock =
           """
-      result: list of int | json/plain | [1] | {"result":[1]}
-      result: optional string | binary/null | '' | {}
-      outputs: {} | binary/encrypted | x | {}
-      result: int | binary/encrypted | x | encoded as "binary/encrypted"
-      result: int | json/plain | "three" | output.result
-      result: int | binary/null | '' | output.result
-      result: int | json/plain | 1 2 | not valid JSON
-      outputs: { moved: int } | json/plain | 3 | not an object
-      """)
+          result: list of int | json/plain | [1] | {"result":[1]}
+          result: optional string | binary/null | '' | {}
+          outputs: {} | binary/encrypted | x | {}
+          result: int | binary/encrypted | x | encoded as "binary/encrypted"
+          result: int | json/plain | "three" | output.result
+          result: int | binary/null | '' | output.result
+          result: int | json/plain | 1 2 | not valid JSON
+          outputs: { moved: int } | json/plain | 3 | not an object
+          """)
   void aResultThatCannotBeUsedFailsAStepThatHasHappened(
       String declared, String encoding, String data, String expected) {
     Trial step = new Trial("namespace: team, risk: disruptive, " + declared).reserve().start();

@@ -54,12 +54,11 @@ record WrittenBySandbox(Sandbox sandbox) {
     try {
       return JournalSearch.ofRun(run)
           .in(new JournalFolder(sandbox.folder().resolve("journal")))
-          .map(
-              row ->
-                  ((row.kind() + " " + row.step()).strip()
-                          + " "
-                          + (row.kind().matches("intent|outcome") ? "" : row.person()))
-                      .strip())
+          .map(row ->
+              ((row.kind() + " " + row.step()).strip()
+                      + " "
+                      + (row.kind().matches("intent|outcome") ? "" : row.person()))
+                  .strip())
           .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

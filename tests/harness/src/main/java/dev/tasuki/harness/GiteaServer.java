@@ -63,29 +63,29 @@ public final class GiteaServer implements AutoCloseable {
     Files.writeString(
         folder.resolve("app.ini"),
         """
-      WORK_PATH = %1$s
-      [server]
-      HTTP_ADDR = 127.0.0.1
-      HTTP_PORT = %2$d
-      ROOT_URL = http://127.0.0.1:%2$d/
-      DISABLE_SSH = true
-      OFFLINE_MODE = true
-      [database]
-      DB_TYPE = sqlite3
-      SQLITE_JOURNAL_MODE = WAL
-      SQLITE_TIMEOUT = 20000
-      [security]
-      INSTALL_LOCK = true
-      ; By default, each new server generates an RSA key of 4,096 bits.
-      [oauth2]
-      JWT_SIGNING_ALGORITHM = HS256
-      [indexer]
-      ISSUE_INDEXER_TYPE = db
-      [actions]
-      ENABLED = false
-      [cron.update_checker]
-      ENABLED = false
-      """
+        WORK_PATH = %1$s
+        [server]
+        HTTP_ADDR = 127.0.0.1
+        HTTP_PORT = %2$d
+        ROOT_URL = http://127.0.0.1:%2$d/
+        DISABLE_SSH = true
+        OFFLINE_MODE = true
+        [database]
+        DB_TYPE = sqlite3
+        SQLITE_JOURNAL_MODE = WAL
+        SQLITE_TIMEOUT = 20000
+        [security]
+        INSTALL_LOCK = true
+        ; By default, each new server generates an RSA key of 4,096 bits.
+        [oauth2]
+        JWT_SIGNING_ALGORITHM = HS256
+        [indexer]
+        ISSUE_INDEXER_TYPE = db
+        [actions]
+        ENABLED = false
+        [cron.update_checker]
+        ENABLED = false
+        """
             .formatted(folder, port));
     process =
         ChildProcess.start(

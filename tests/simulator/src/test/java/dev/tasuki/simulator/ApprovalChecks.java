@@ -34,21 +34,19 @@ record ApprovalChecks(Scene scene) {
 
   private boolean shows(OpenApproval approval, Effect.Request request) {
     return approval.steps().stream()
-        .anyMatch(
-            it ->
-                it.path().equals(request.step().path())
-                    && it.action().equals(request.action())
-                    && hasInputs(it.input(), request)
-                    && hasFacts(it.facts(), request));
+        .anyMatch(it ->
+            it.path().equals(request.step().path())
+                && it.action().equals(request.action())
+                && hasInputs(it.input(), request)
+                && hasFacts(it.facts(), request));
   }
 
   private static boolean showsCleanup(OpenApproval approval, Effect.Request request) {
     return approval.asides().stream()
-        .anyMatch(
-            it ->
-                GateStep.askedAs(request.step().path()).contains(it.path())
-                    && it.action().equals(request.action())
-                    && hasInputs(it.input(), request));
+        .anyMatch(it ->
+            GateStep.askedAs(request.step().path()).contains(it.path())
+                && it.action().equals(request.action())
+                && hasInputs(it.input(), request));
   }
 
   private static boolean hasInputs(Map<String, Object> shown, Effect.Request request) {

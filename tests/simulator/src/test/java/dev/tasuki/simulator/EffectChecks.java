@@ -42,36 +42,34 @@ final class EffectChecks implements Scene.Observer {
 
   @Override
   public void sent(Effect.Request request, Delivery delivery) {
-    judge(
-        () -> {
-          Invariant.KNOWS_FIRST.require(
-              delivery.doubts.isEmpty(),
-              "a change began beside an unknown outcome",
-              List.of(request, delivery.doubts));
-          new ApprovalChecks(scene).sent(request, delivery.call());
-          Invariant.APPROVED.require(
-              !scene.failover.isChangeUnasked(delivery.call()),
-              "a run went on after a failover without asking",
-              request);
-          Invariant.LIMITS_HOLD.require(
-              !scene.switches.isPaused(delivery.call()), "a change began during a pause", request);
-          Invariant.LIMITS_HOLD.require(
-              !scene.switches.isFrozen() || exemptions.passesFreeze(request.step()),
-              "a change began during a freeze",
-              request);
-        });
+    judge(() -> {
+      Invariant.KNOWS_FIRST.require(
+          delivery.doubts.isEmpty(),
+          "a change began beside an unknown outcome",
+          List.of(request, delivery.doubts));
+      new ApprovalChecks(scene).sent(request, delivery.call());
+      Invariant.APPROVED.require(
+          !scene.failover.isChangeUnasked(delivery.call()),
+          "a run went on after a failover without asking",
+          request);
+      Invariant.LIMITS_HOLD.require(
+          !scene.switches.isPaused(delivery.call()), "a change began during a pause", request);
+      Invariant.LIMITS_HOLD.require(
+          !scene.switches.isFrozen() || exemptions.passesFreeze(request.step()),
+          "a change began during a freeze",
+          request);
+    });
   }
 
   @Override
   public void happened(Effect effect) {
-    judge(
-        () -> {
-          checkOnce(effect);
-          if (!effect.request.byHand() && !exemptions.mayOutliveItsLimits(effect)) {
-            checkLocks(effect);
-            checkAtMost(effect);
-          }
-        });
+    judge(() -> {
+      checkOnce(effect);
+      if (!effect.request.byHand() && !exemptions.mayOutliveItsLimits(effect)) {
+        checkLocks(effect);
+        checkAtMost(effect);
+      }
+    });
   }
 
   @Override
@@ -148,10 +146,9 @@ final class EffectChecks implements Scene.Observer {
             Stream.concat(
                     Stream.of(effect),
                     scene.targets.effects.stream().filter(it -> !it.ended.isBefore(scene.now())))
-                .filter(
-                    it ->
-                        it.step().run().equals(effect.step().run())
-                            && it.step().path().startsWith(items))
+                .filter(it ->
+                    it.step().run().equals(effect.step().run())
+                        && it.step().path().startsWith(items))
                 .filter(it -> !it.request.byHand() && !exemptions.mayOutliveItsLimits(it))
                 .filter(it -> it.equals(effect) || !exemptions.runsBesideTheRollback(it))
                 .map(it -> it.step().path().charAt(items.length()))

@@ -85,10 +85,9 @@ record HoldAnswers(Scene scene, StepId step, HeldStep held) {
     return scene
         .targets
         .of(step)
-        .filter(
-            effect ->
-                !scene.statements.isDealtWith(effect)
-                    || (setBack && scene.statements.precedesASetBack(effect)));
+        .filter(effect ->
+            !scene.statements.isDealtWith(effect)
+                || (setBack && scene.statements.precedesASetBack(effect)));
   }
 
   /** Does the manual work that the command claims, and returns the fields that go with it. */
@@ -120,13 +119,12 @@ record HoldAnswers(Scene scene, StepId step, HeldStep held) {
     Effect effect =
         effects()
             .reduce((_, later) -> later)
-            .orElseGet(
-                () ->
-                    scene.statements.doByHand(
-                        step,
-                        held.action(),
-                        String.valueOf(held.input().getOrDefault("host", held.input().get("text"))),
-                        "by hand"));
+            .orElseGet(() ->
+                scene.statements.doByHand(
+                    step,
+                    held.action(),
+                    String.valueOf(held.input().getOrDefault("host", held.input().get("text"))),
+                    "by hand"));
     effect.whole = true;
     return effect.receipt;
   }

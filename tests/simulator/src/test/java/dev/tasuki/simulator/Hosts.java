@@ -34,12 +34,11 @@ final class Hosts {
     void end(ScriptState how) {
       if (state.equals(Optional.of(new ScriptState.Running()))) {
         state = Optional.of(how);
-        effect.ifPresent(
-            it -> {
-              it.ended = scene.now();
-              scene.observer.scriptEnded(it);
-              it.whole = how instanceof ScriptState.Ended ended && ended.exitCode() == 0;
-            });
+        effect.ifPresent(it -> {
+          it.ended = scene.now();
+          scene.observer.scriptEnded(it);
+          it.whole = how instanceof ScriptState.Ended ended && ended.exitCode() == 0;
+        });
       }
     }
 
@@ -58,13 +57,12 @@ final class Hosts {
   }
 
   void reboot(String host) {
-    byAddress.forEach(
-        (address, scripts) -> {
-          if (address.startsWith(host + ":")) {
-            scripts.values().forEach(script -> script.end(new ScriptState.Stopped()));
-            scripts.clear();
-          }
-        });
+    byAddress.forEach((address, scripts) -> {
+      if (address.startsWith(host + ":")) {
+        scripts.values().forEach(script -> script.end(new ScriptState.Stopped()));
+        scripts.clear();
+      }
+    });
   }
 
   /** A responder logs in, and ends the scripts of this step. */

@@ -55,11 +55,10 @@ record Play(
     runToTheEnd(scene, temporal, checks);
     for (Plan.Started runbook : scene.plan.started) {
       SimulatedRerun.start(temporal, runbook)
-          .ifPresent(
-              rerun -> {
-                runToTheEnd(scene, temporal, checks);
-                rerun.check();
-              });
+          .ifPresent(rerun -> {
+            runToTheEnd(scene, temporal, checks);
+            rerun.check();
+          });
     }
     return Duration.between(BEGINS, temporal.advanced);
   }

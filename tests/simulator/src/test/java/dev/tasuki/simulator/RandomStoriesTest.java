@@ -58,14 +58,13 @@ final class RandomStoriesTest {
                 first,
                 plan -> campaign.runs() < runs && plan < first + runs,
                 plan -> plan + PLANS_OF_A_BATCH)
-            .map(
-                plan ->
-                    DynamicTest.dynamicTest(
-                        "from seed " + plan * Campaign.SEEDS_OF_A_PLAN,
-                        () ->
-                            LongStream.range(plan, plan + PLANS_OF_A_BATCH)
-                                .parallel()
-                                .forEach(campaign::playPlan)));
+            .map(plan ->
+                DynamicTest.dynamicTest(
+                    "from seed " + plan * Campaign.SEEDS_OF_A_PLAN,
+                    () ->
+                        LongStream.range(plan, plan + PLANS_OF_A_BATCH)
+                            .parallel()
+                            .forEach(campaign::playPlan)));
     return Stream.concat(
         batches,
         Stream.of(

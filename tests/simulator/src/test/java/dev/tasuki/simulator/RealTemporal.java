@@ -226,10 +226,9 @@ final class RealTemporal implements Engine, AutoCloseable {
   public Optional<Engine.Questions> questions(String run) {
     return Optional.of(view(run))
         .filter(view -> !view.state().ended())
-        .map(
-            view ->
-                new Engine.Questions(
-                    new RunReference(run, view.start().firstRunId(), view.runbook()), view.open()));
+        .map(view ->
+            new Engine.Questions(
+                new RunReference(run, view.start().firstRunId(), view.runbook()), view.open()));
   }
 
   @Override

@@ -103,10 +103,8 @@ final class RealTemporalIT {
               .get(sample.size() % 3);
       if (!RACING.matcher(plan.files.toString()).find()) {
         LongStream.range(100 * number, 100 * number + 100)
-            .mapToObj(
-                seed ->
-                    Play.of(
-                        plan, Choices.of(seed, deviation -> !LEFT_OUT.matcher(deviation).find())))
+            .mapToObj(seed ->
+                Play.of(plan, Choices.of(seed, deviation -> !LEFT_OUT.matcher(deviation).find())))
             .filter(
                 it -> it.scene().occurred.contains(wanted) && it.scene().targets.effects.size() > 1)
             .filter(it -> it.story().deviations().size() > 1 && it.took().toSeconds() < 25)

@@ -30,12 +30,11 @@ record ReportChecks(Scene scene, RunView view) {
     }
     view.changes().stream()
         .filter(it -> it.outcome().equals(ChangeTry.FAILED) && !it.action().equals("run"))
-        .forEach(
-            it ->
-                require(
-                    scene.targets.of(id(it)).findAny().isPresent(),
-                    "a script is said to have run, but did not",
-                    it));
+        .forEach(it ->
+            require(
+                scene.targets.of(id(it)).findAny().isPresent(),
+                "a script is said to have run, but did not",
+                it));
     require(
         view.result().argumentOf("run.nothing-changed", 0).isEmpty()
             || scene.targets.effects.stream()
@@ -54,11 +53,8 @@ record ReportChecks(Scene scene, RunView view) {
 
   private Stream<Effect> effects() {
     return scene.targets.effects.stream()
-        .filter(
-            it ->
-                it.step().run().equals(view.id())
-                    && !scene.plan.isCleanup(it.step())
-                    && !it.disowned);
+        .filter(it ->
+            it.step().run().equals(view.id()) && !scene.plan.isCleanup(it.step()) && !it.disowned);
   }
 
   private StepId id(RunChange change) {
@@ -77,11 +73,10 @@ record ReportChecks(Scene scene, RunView view) {
         request.byHand()
             || tries.size() == 10
             || tries.stream()
-                .anyMatch(
-                    it ->
-                        !it.at().isAfter(request.sent())
-                            && (!request.action().equals(RunScript.NAME)
-                                || it.on().contains(request.host()))),
+                .anyMatch(it ->
+                    !it.at().isAfter(request.sent())
+                        && (!request.action().equals(RunScript.NAME)
+                            || it.on().contains(request.host()))),
         "no try has the time and the place of a change",
         List.of(effect, tries));
   }
@@ -94,12 +89,11 @@ record ReportChecks(Scene scene, RunView view) {
         view.result());
     if (view.result().equals(Text.of("ending.all-done"))) {
       effects()
-          .forEach(
-              effect ->
-                  require(
-                      scene.targets.of(effect.step()).anyMatch(it -> it.whole),
-                      "the result hides a failed change",
-                      effect));
+          .forEach(effect ->
+              require(
+                  scene.targets.of(effect.step()).anyMatch(it -> it.whole),
+                  "the result hides a failed change",
+                  effect));
     }
   }
 
@@ -113,13 +107,12 @@ record ReportChecks(Scene scene, RunView view) {
             .count();
     long said =
         Stream.of("result.remain", "result.remain-without-undo", "result.cleaned-up")
-            .flatMap(
-                key ->
-                    view
-                        .result()
-                        .argumentOf("result.remarked", 1)
-                        .flatMap(it -> it.argumentOf(key, 0))
-                        .stream())
+            .flatMap(key ->
+                view
+                    .result()
+                    .argumentOf("result.remarked", 1)
+                    .flatMap(it -> it.argumentOf(key, 0))
+                    .stream())
             .mapToLong(it -> Long.parseLong(it.english()))
             .sum();
     require(

@@ -97,11 +97,10 @@ final class Responders {
             scene
                 .engine
                 .questions(run)
-                .ifPresent(
-                    now ->
-                        kind.apply(now.open()).stream()
-                            .filter(it -> identity.apply(it).equals(id))
-                            .forEach(it -> answer.accept(now.run(), it)));
+                .ifPresent(now ->
+                    kind.apply(now.open()).stream()
+                        .filter(it -> identity.apply(it).equals(id))
+                        .forEach(it -> answer.accept(now.run(), it)));
             noticed.remove(List.of(run, id));
             scene.engine.questions(run).ifPresent(this::notice);
           });
@@ -251,20 +250,19 @@ final class Responders {
         .engine
         .questions(id)
         .map(Engine.Questions::run)
-        .filter(
-            run ->
-                send(
-                    new CommandRecord(
-                        id,
-                        run.firstRunId(),
-                        "",
-                        0,
-                        WayOn.ABORT,
-                        undo,
-                        RESPONDER,
-                        "enough",
-                        scene.click(),
-                        scene.now())))
+        .filter(run ->
+            send(
+                new CommandRecord(
+                    id,
+                    run.firstRunId(),
+                    "",
+                    0,
+                    WayOn.ABORT,
+                    undo,
+                    RESPONDER,
+                    "enough",
+                    scene.click(),
+                    scene.now())))
         .isPresent();
   }
 

@@ -73,10 +73,8 @@ record ResultChecks(Scene scene, Exemptions exemptions, RunView view) {
       checkUndone(effect, "undo", effect.request.action().startsWith("plugin."));
     } else {
       Plan.requiredChanges(written.inside(Slot.Kind.UNDO))
-          .forEach(
-              step ->
-                  checkUndone(
-                      effect, step.name(), step.with().toString().contains("receipt.orValue")));
+          .forEach(step ->
+              checkUndone(effect, step.name(), step.with().toString().contains("receipt.orValue")));
     }
   }
 
@@ -120,11 +118,10 @@ record ResultChecks(Scene scene, Exemptions exemptions, RunView view) {
       for (Step.Action step : Plan.requiredChanges(around.inside(Slot.Kind.FINALLY))) {
         Invariant.UNDO_REACHES.require(
             scene.targets.effects.stream()
-                .anyMatch(
-                    it ->
-                        it.step().run().equals(view.id())
-                            && it.step().name().equals(step.name())
-                            && it.whole),
+                .anyMatch(it ->
+                    it.step().run().equals(view.id())
+                        && it.step().name().equals(step.name())
+                        && it.whole),
             "a finally step did not run",
             step.name());
       }

@@ -133,14 +133,13 @@ final class SimulatedActivity {
     }
     List<Delivery> deliveries =
         members().stream()
-            .map(
-                it ->
-                    Delivery.of(
-                        scene,
-                        run.id(),
-                        it.activity(),
-                        it.input(),
-                        doubts.getOrDefault(it.id(), Set.of())))
+            .map(it ->
+                Delivery.of(
+                    scene,
+                    run.id(),
+                    it.activity(),
+                    it.input(),
+                    doubts.getOrDefault(it.id(), Set.of())))
             .toList();
     Delivery delivery = deliveries.getFirst();
     current.set(Optional.of(delivery));

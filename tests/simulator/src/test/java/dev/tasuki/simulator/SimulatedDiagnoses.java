@@ -80,11 +80,9 @@ final class SimulatedDiagnoses implements ReadingHandler<Diagnose.Input, Diagnos
    */
   boolean doubt(StepId change) {
     return doubtful.stream()
-        .anyMatch(
-            it ->
-                (it.path().equals("why") || it.path().startsWith("/guard"))
-                    ? (change.run() + ":").startsWith(it.run() + ":")
-                    : it.run().equals(change.run())
-                        && it.path().startsWith(change.path() + "/guard"));
+        .anyMatch(it ->
+            (it.path().equals("why") || it.path().startsWith("/guard"))
+                ? (change.run() + ":").startsWith(it.run() + ":")
+                : it.run().equals(change.run()) && it.path().startsWith(change.path() + "/guard"));
   }
 }

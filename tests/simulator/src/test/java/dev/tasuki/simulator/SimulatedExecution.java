@@ -237,11 +237,10 @@ final class SimulatedExecution {
         "a run is caught in a loop",
         id());
     history.add(entry);
-    database.onLoss(
-        () -> {
-          history.removeLast();
-          cached = Optional.empty();
-        });
+    database.onLoss(() -> {
+      history.removeLast();
+      cached = Optional.empty();
+    });
   }
 
   void afterTask() {
@@ -335,12 +334,11 @@ final class SimulatedExecution {
     interpreter()
         .memory()
         .pending
-        .forEach(
-            (id, it) -> {
-              if (it.purpose() == Purpose.CHILD) {
-                cancel(id);
-              }
-            });
+        .forEach((id, it) -> {
+          if (it.purpose() == Purpose.CHILD) {
+            cancel(id);
+          }
+        });
   }
 
   boolean wasTerminated() {
@@ -378,12 +376,11 @@ final class SimulatedExecution {
     history.stream()
         .skip(next.history.size())
         .flatMap(entry -> entry.event.stream())
-        .filter(
-            it ->
-                it instanceof Event.LockTold
-                    || it instanceof Event.Switched
-                    || it instanceof Event.SwitchLifted
-                    || it instanceof Event.LeaveRequested)
+        .filter(it ->
+            it instanceof Event.LockTold
+                || it instanceof Event.Switched
+                || it instanceof Event.SwitchLifted
+                || it instanceof Event.LeaveRequested)
         .forEach(signal -> temporal.signal(id(), signal));
     next.resume();
   }

@@ -40,19 +40,18 @@ final class SimulatedLocks implements LockQueue.Messenger {
   /** The locks find out that a run has ended without giving them back. */
   void bury(RunReference run) {
     new TreeMap<>(byKey)
-        .forEach(
-            (key, lock) -> {
-              List<LockClaim> gone =
-                  Stream.of(lock.holder().stream().toList(), lock.sharers(), lock.queue())
-                      .flatMap(List::stream)
-                      .filter(it -> it.run().equals(run))
-                      .toList();
-              if (!gone.isEmpty()) {
-                withdraw(key, run, Instant.MAX);
-                change(key, queue -> queue.bury(gone));
-                temporal.database.after(gone.getFirst().settle(), () -> change(key, _ -> {}));
-              }
-            });
+        .forEach((key, lock) -> {
+          List<LockClaim> gone =
+              Stream.of(lock.holder().stream().toList(), lock.sharers(), lock.queue())
+                  .flatMap(List::stream)
+                  .filter(it -> it.run().equals(run))
+                  .toList();
+          if (!gone.isEmpty()) {
+            withdraw(key, run, Instant.MAX);
+            change(key, queue -> queue.bury(gone));
+            temporal.database.after(gone.getFirst().settle(), () -> change(key, _ -> {}));
+          }
+        });
   }
 
   private void withdraw(String key, RunReference run, Instant askedUntil) {

@@ -216,11 +216,10 @@ final class SimulatedStanding implements StandingRegistry, StandingSettings {
       scene.say("%s uses its standing approval", it.by());
       // Responders answer a hold within a second, so the watch comes sooner than the real one.
       Stream.of(500, 15_000, 300_000)
-          .forEach(
-              millis ->
-                  scene.clock.after(
-                      Duration.ofMillis(millis),
-                      () -> watch().settleAll(new StandingWatch.Round(scene.now()))));
+          .forEach(millis ->
+              scene.clock.after(
+                  Duration.ofMillis(millis),
+                  () -> watch().settleAll(new StandingWatch.Round(scene.now()))));
     }
     return board().find(event.id()).orElseThrow();
   }

@@ -230,12 +230,11 @@ final class SimulatedTemporal implements Engine {
       }
       case TERMINATED -> {
         Optional<SimulatedExecution> root = open(id.split(":", 2)[0]);
-        root.ifPresent(
-            run -> {
-              run.terminate();
-              database.after(Duration.ofMillis(100L * degree), () -> locks.bury(run.reference));
-              database.after(Duration.ofMinutes(1), () -> locks.bury(run.reference));
-            });
+        root.ifPresent(run -> {
+          run.terminate();
+          database.after(Duration.ofMillis(100L * degree), () -> locks.bury(run.reference));
+          database.after(Duration.ofMinutes(1), () -> locks.bury(run.reference));
+        });
         return root.isPresent();
       }
       case RESET -> {

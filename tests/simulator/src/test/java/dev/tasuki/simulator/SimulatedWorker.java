@@ -146,21 +146,19 @@ final class SimulatedWorker {
     SharedActivity.Threads inTurn =
         calls ->
             IntStream.range(0, calls.size())
-                .mapToObj(
-                    i -> {
-                      delivery = Optional.of(attempts.get(i));
-                      delivery().dead = delivery().has(Fault.WORKER_DIES_AT_ONCE);
-                      return attempts.stream().anyMatch(it -> it.dead)
-                          ? SharedAnswer.Result.PUT_OFF
-                          : calls.get(i).get();
-                    })
+                .mapToObj(i -> {
+                  delivery = Optional.of(attempts.get(i));
+                  delivery().dead = delivery().has(Fault.WORKER_DIES_AT_ONCE);
+                  return attempts.stream().anyMatch(it -> it.dead)
+                      ? SharedAnswer.Result.PUT_OFF
+                      : calls.get(i).get();
+                })
                 .toList();
     return Optional.of(
             run(task, attempts.getFirst(), Json.read(Json.write(input), SharedCall.class), inTurn))
-        .filter(
-            _ ->
-                attempts.stream()
-                    .noneMatch(it -> it.dead || it.has(Fault.WORKER_DIES_BEFORE_IT_REPORTS)));
+        .filter(_ ->
+            attempts.stream()
+                .noneMatch(it -> it.dead || it.has(Fault.WORKER_DIES_BEFORE_IT_REPORTS)));
   }
 
   private Object run(ActivityTask task, Delivery attempt) {

@@ -92,10 +92,9 @@ final class Targets {
           case SAFE -> like(request).findFirst();
           case TOKEN ->
               of(request.step())
-                  .filter(
-                      it ->
-                          it.request.token().equals(request.token())
-                              && it.request.site() == request.site())
+                  .filter(it ->
+                      it.request.token().equals(request.token())
+                          && it.request.site() == request.site())
                   .filter(it -> scene.now().isBefore(it.began.plus(TOKEN_LIFE)))
                   .findFirst();
           case PROBE, ASK, ATTACH -> Optional.empty();

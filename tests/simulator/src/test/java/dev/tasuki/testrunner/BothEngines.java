@@ -83,14 +83,13 @@ public final class BothEngines implements AutoCloseable {
         .filter(call -> isAwaited(paths, call.getKey()))
         .forEach(call -> lines.add("input " + call.getKey() + " " + Json.write(call.getValue())));
     seen.view()
-        .ifPresent(
-            view -> {
-              lines.add("progress " + Json.write(view.progress()));
-              lines.add("results " + Json.write(view.results()));
-              view.steps().forEach(step -> lines.add("step " + line(paths, step)));
-              view.changes().forEach(change -> lines.add("change " + Json.write(change)));
-              view.answers().forEach(answer -> lines.add("answer " + Json.write(answer)));
-            });
+        .ifPresent(view -> {
+          lines.add("progress " + Json.write(view.progress()));
+          lines.add("results " + Json.write(view.results()));
+          view.steps().forEach(step -> lines.add("step " + line(paths, step)));
+          view.changes().forEach(change -> lines.add("change " + Json.write(change)));
+          view.answers().forEach(answer -> lines.add("answer " + Json.write(answer)));
+        });
     return lines.stream().map(line -> VARYING.matcher(line).replaceAll("…")).toList();
   }
 

@@ -21,16 +21,14 @@ final class ShippedCasesOnTemporalIT {
     BothEngines engines = new BothEngines();
     return Library.shippedTests().stream()
         .map(source -> RunbookTestFile.read(source, library))
-        .flatMap(
-            file ->
-                compared(file)
-                    .map(
-                        one ->
-                            DynamicTest.dynamicTest(
-                                file.test().orElseThrow().runbook() + ": " + one.name(),
-                                () ->
-                                    assertThat(engines.play(file.runbookOf(one), one).findings())
-                                        .isEmpty())))
+        .flatMap(file ->
+            compared(file)
+                .map(one ->
+                    DynamicTest.dynamicTest(
+                        file.test().orElseThrow().runbook() + ": " + one.name(),
+                        () ->
+                            assertThat(engines.play(file.runbookOf(one), one).findings())
+                                .isEmpty())))
         .onClose(engines::close);
   }
 

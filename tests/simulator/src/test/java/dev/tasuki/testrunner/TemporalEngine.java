@@ -181,14 +181,13 @@ final class TemporalEngine implements CaseEngine {
   public void after(Duration delay, Runnable act, Runnable tooLate) {
     clock.stop();
     busy.register();
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            actAfter(delay, act, tooLate);
-          } finally {
-            busy.arriveAndDeregister();
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        actAfter(delay, act, tooLate);
+      } finally {
+        busy.arriveAndDeregister();
+      }
+    });
   }
 
   private void actAfter(Duration delay, Runnable act, Runnable tooLate) {

@@ -21,10 +21,9 @@ final class LongSuiteCondition implements ExecutionCondition {
             .map(field -> field.getName().toLowerCase(Locale.ROOT).replace('_', '-'))
             .filter(tags::contains)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new ExtensionConfigurationException(
-                        "This test would never run. Give its class a tag of LongSuite."));
+            .orElseThrow(() ->
+                new ExtensionConfigurationException(
+                    "This test would never run. Give its class a tag of LongSuite."));
     String reason = "\".ci/long " + part + "\" runs this test";
     return longSuiteIsRunning
         ? ConditionEvaluationResult.enabled(reason)

@@ -66,9 +66,8 @@ public record MarkdownPage(String name, String text) {
     return BLOCK
         .matcher(text)
         .results()
-        .map(
-            found ->
-                new Block(name, found.group(3), found.group(4).indent(-found.group(1).length())))
+        .map(found ->
+            new Block(name, found.group(3), found.group(4).indent(-found.group(1).length())))
         .toList();
   }
 

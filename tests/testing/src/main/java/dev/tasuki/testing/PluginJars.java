@@ -37,12 +37,12 @@ public final class PluginJars {
     Map<String, Object> contract =
         members(
             """
-        "format": 1, "class": "example.SetFlag", "summary": "Sets a feature flag.",
-        "target": "none", "risk": "reversible", "repeat": "ask",
-        "timeout": "PT45S", "requestTimeout": "PT10S", "visibleAfter": "PT10S",
-        "input": {"type": "record", "fields": [{"name": "flag", "type": "string"}]},
-        "output": {"type": "record", "fields": [{"name": "previous", "type": "bool"}]}
-        """);
+            "format": 1, "class": "example.SetFlag", "summary": "Sets a feature flag.",
+            "target": "none", "risk": "reversible", "repeat": "ask",
+            "timeout": "PT45S", "requestTimeout": "PT10S", "visibleAfter": "PT10S",
+            "input": {"type": "record", "fields": [{"name": "flag", "type": "string"}]},
+            "output": {"type": "record", "fields": [{"name": "previous", "type": "bool"}]}
+            """);
     contract.put("name", name);
     Stream.of(replaced).map(PluginJars::members).forEach(contract::putAll);
     return Json.write(contract);

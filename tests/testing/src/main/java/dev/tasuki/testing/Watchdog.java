@@ -119,11 +119,10 @@ public final class Watchdog implements InvocationInterceptor {
 
   private static String threads() {
     return Thread.getAllStackTraces().entrySet().stream()
-        .map(
-            thread ->
-                Stream.of(thread.getValue())
-                    .map(frame -> "\n    " + frame)
-                    .collect(Collectors.joining("", thread.getKey().getName(), "\n")))
+        .map(thread ->
+            Stream.of(thread.getValue())
+                .map(frame -> "\n    " + frame)
+                .collect(Collectors.joining("", thread.getKey().getName(), "\n")))
         .collect(Collectors.joining());
   }
 }

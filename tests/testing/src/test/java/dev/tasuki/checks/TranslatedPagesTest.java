@@ -80,11 +80,10 @@ final class TranslatedPagesTest {
 
   private static List<String> code(MarkdownPage page) {
     return page.blocks().stream()
-        .map(
-            block ->
-                block.language().equals(OUTPUT)
-                    ? OUTPUT
-                    : block.language() + "\n" + block.text().replaceAll(" +# .*", ""))
+        .map(block ->
+            block.language().equals(OUTPUT)
+                ? OUTPUT
+                : block.language() + "\n" + block.text().replaceAll(" +# .*", ""))
         .toList();
   }
 

@@ -26,13 +26,12 @@ final class WatchdogTest {
   @Test
   void aFailureArrivesAsItWasThrown() {
     AssertionError wrong = new AssertionError("expected 2");
-    assertThatThrownBy(
-            () ->
-                Watchdog.watch(
-                    () -> {
-                      throw wrong;
-                    },
-                    Duration.ofDays(1)))
+    assertThatThrownBy(() ->
+            Watchdog.watch(
+                () -> {
+                  throw wrong;
+                },
+                Duration.ofDays(1)))
         .isSameAs(wrong);
   }
 }

@@ -92,13 +92,11 @@ final class ClusterDiagnosisText {
       }
     }
     if (found.namespaces().stream()
-        .allMatch(
-            one ->
-                one.diagnosis()
-                    .missingSignals()
-                    .containsAll(
-                        List.of(
-                            Signal.CPU.word(), Signal.LATENCY.word(), Signal.BACKLOG.word())))) {
+        .allMatch(one ->
+            one.diagnosis()
+                .missingSignals()
+                .containsAll(
+                    List.of(Signal.CPU.word(), Signal.LATENCY.word(), Signal.BACKLOG.word())))) {
       line(1, "- " + noMetrics.because(!unchecked.isEmpty()).in(language));
     }
     line(1, "- " + Text.of("diagnose.unchecked.always").in(language));

@@ -209,20 +209,19 @@ public final class DiagnoseApplication {
               MetricSources.named(
                   request.prometheus(), request.labels(), client, environment, language));
       try (ProgressLines _ =
-          new ProgressLines(
-              seconds -> {
-                // A program that reads the JSON may have merged both streams.
-                if (!request.json()) {
-                  err.println(
-                      "tasuki: "
-                          + Text.of(
-                                  "diagnose.progress",
-                                  kubeconfig.server(),
-                                  seconds,
-                                  gatherer.answered())
-                              .in(language));
-                }
-              })) {
+          new ProgressLines(seconds -> {
+            // A program that reads the JSON may have merged both streams.
+            if (!request.json()) {
+              err.println(
+                  "tasuki: "
+                      + Text.of(
+                              "diagnose.progress",
+                              kubeconfig.server(),
+                              seconds,
+                              gatherer.answered())
+                          .in(language));
+            }
+          })) {
         requireAnswer(client, namespace);
         return reads.apply(client, gatherer);
       }

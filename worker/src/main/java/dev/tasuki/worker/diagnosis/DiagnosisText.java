@@ -160,9 +160,8 @@ final class DiagnosisText {
     StringBuilder words = new StringBuilder(offer.runbook());
     offer
         .parameters()
-        .forEach(
-            (name, value) ->
-                words.append(" -p ").append(StartCommandLine.quoted(name + "=" + value)));
+        .forEach((name, value) ->
+            words.append(" -p ").append(StartCommandLine.quoted(name + "=" + value)));
     return Text.of("offer.runbook", words.toString());
   }
 

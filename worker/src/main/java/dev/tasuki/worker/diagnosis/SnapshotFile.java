@@ -100,10 +100,8 @@ record SnapshotFile(Path file, Locale language) {
                 Stream.of("/logs").filter(map -> !json.at(map).isObject()),
                 IntStream.range(0, json.path("objects").size())
                     .boxed()
-                    .flatMap(
-                        at ->
-                            Stream.of(
-                                "/objects/" + at + "/kind", "/objects/" + at + "/metadata/name"))
+                    .flatMap(at ->
+                        Stream.of("/objects/" + at + "/kind", "/objects/" + at + "/metadata/name"))
                     .filter(text -> !json.at(text).isTextual()))
             .flatMap(Function.identity())
             .findFirst();

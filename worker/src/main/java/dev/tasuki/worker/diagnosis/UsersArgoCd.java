@@ -26,11 +26,10 @@ record UsersArgoCd(String context, Optional<KubernetesClient> management) implem
         request
             .argoCdContext()
             .filter(other -> !other.equals(context))
-            .map(
-                other ->
-                    new UserKubeconfig(
-                            request.kubeconfig().map(Path::of), Optional.of(other), environment)
-                        .connect()));
+            .map(other ->
+                new UserKubeconfig(
+                        request.kubeconfig().map(Path::of), Optional.of(other), environment)
+                    .connect()));
   }
 
   ApplicationSearch search(KubernetesClient diagnosed) {

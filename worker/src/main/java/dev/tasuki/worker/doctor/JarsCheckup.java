@@ -43,27 +43,25 @@ final class JarsCheckup implements Checkup {
     library
         .get()
         .runbooks()
-        .forEach(
-            (id, runbook) ->
-                missing
-                    .neededBy(runbook)
-                    .forEach(jar -> neededBy.computeIfAbsent(jar, _ -> new ArrayList<>()).add(id)));
+        .forEach((id, runbook) ->
+            missing
+                .neededBy(runbook)
+                .forEach(jar -> neededBy.computeIfAbsent(jar, _ -> new ArrayList<>()).add(id)));
     if (neededBy.isEmpty()) {
       return List.of(
           Diagnosis.good(
               part(), Text.of("checkup.worker.jars.unneeded", deleted.size()).in(language)));
     }
     return neededBy.entrySet().stream()
-        .map(
-            jar ->
-                Diagnosis.degraded(
-                    part(),
-                    Text.of(
-                            "checkup.worker.jars.missing",
-                            jar.getKey(),
-                            String.join(", ", jar.getValue()))
-                        .in(language),
-                    Text.of("checkup.worker.jars.fix").in(language)))
+        .map(jar ->
+            Diagnosis.degraded(
+                part(),
+                Text.of(
+                        "checkup.worker.jars.missing",
+                        jar.getKey(),
+                        String.join(", ", jar.getValue()))
+                    .in(language),
+                Text.of("checkup.worker.jars.fix").in(language)))
         .toList();
   }
 }

@@ -67,16 +67,14 @@ record RunnerCheckup(
     return runbooks.get().stream()
         .flatMap(runbook -> RunnerCalls.of(runbook, Optional.empty(), targets).stream())
         .filter(call -> call.runner().equals(runner.name()))
-        .flatMap(
-            call ->
-                RunnerRefusals.of(call, configuration.runners()).stream()
-                    .limit(1)
-                    .map(
-                        refusal ->
-                            Text.of(
-                                "runner.in-step",
-                                call.runbooks().getLast() + "/" + call.step(),
-                                refusal.why())))
+        .flatMap(call ->
+            RunnerRefusals.of(call, configuration.runners()).stream()
+                .limit(1)
+                .map(refusal ->
+                    Text.of(
+                        "runner.in-step",
+                        call.runbooks().getLast() + "/" + call.step(),
+                        refusal.why())))
         .toList();
   }
 

@@ -54,27 +54,25 @@ public final class StandbyParts implements AutoCloseable {
       WorkflowServiceStubs temporal, PayloadStores payloads, Locale language) {
     return configuration
         .failover()
-        .map(
-            side ->
-                new Checkup() {
-                  @Override
-                  public String part() {
-                    return FailoverSettings.KEY;
-                  }
+        .map(side ->
+            new Checkup() {
+              @Override
+              public String part() {
+                return FailoverSettings.KEY;
+              }
 
-                  // The keys are resolved only now, so that a missing one is reported.
-                  @Override
-                  public List<Diagnosis> look() {
-                    WorkflowClientOptions options =
-                        HistoryProtection.of(
-                                configuration, secrets, payloads.payloads(), (_, _) -> {})
-                            .clientOptions()
-                            .setNamespace(configuration.temporal().namespace())
-                            .build();
-                    WorkflowClient client = WorkflowClient.newInstance(temporal, options);
-                    return checkup(side, client, payloads, false, language).look();
-                  }
-                });
+              // The keys are resolved only now, so that a missing one is reported.
+              @Override
+              public List<Diagnosis> look() {
+                WorkflowClientOptions options =
+                    HistoryProtection.of(configuration, secrets, payloads.payloads(), (_, _) -> {})
+                        .clientOptions()
+                        .setNamespace(configuration.temporal().namespace())
+                        .build();
+                WorkflowClient client = WorkflowClient.newInstance(temporal, options);
+                return checkup(side, client, payloads, false, language).look();
+              }
+            });
   }
 
   private Checkup checkup(

@@ -120,10 +120,8 @@ final class WorkerParts implements AutoCloseable {
     this.slack =
         configuration
             .slack()
-            .map(
-                at ->
-                    new SlackApi(
-                        at.api(), () -> secrets.find(at.botToken()), SLACK_CALL, outbound));
+            .map(at ->
+                new SlackApi(at.api(), () -> secrets.find(at.botToken()), SLACK_CALL, outbound));
   }
 
   List<Checkup> checkups() {
@@ -146,11 +144,10 @@ final class WorkerParts implements AutoCloseable {
     standby.ofDoctor(temporal, payloads, language).ifPresent(all::add);
     all.add(
         slack
-            .<Checkup>map(
-                api ->
-                    ways.shown(
-                        new SlackChannelCheckup(api, channels(), language),
-                        configuration.slack().orElseThrow().api()))
+            .<Checkup>map(api ->
+                ways.shown(
+                    new SlackChannelCheckup(api, channels(), language),
+                    configuration.slack().orElseThrow().api()))
             .orElseGet(
                 () -> new LeftOut("slack", Text.of("checkup.worker.slack.none").in(language))));
     CompletableFuture<Library> library = CompletableFuture.supplyAsync(this::library);
@@ -165,57 +162,50 @@ final class WorkerParts implements AutoCloseable {
     configuration
         .clusters()
         .values()
-        .forEach(
-            cluster ->
-                all.add(
-                    served(
-                        "clusters." + cluster.name(),
-                        cluster.pool(),
-                        ways.shown(
-                            new ClusterCheckup(
-                                cluster,
-                                clusters,
-                                () ->
-                                    ManagementCheckup.neededOf(
-                                        cluster,
-                                        configuration.clusters().values(),
-                                        clusters,
-                                        expected(cluster, roles.join())),
-                                RoleSource.of(configuration, cluster),
-                                language),
-                            () -> clusters.way(cluster.name())))));
+        .forEach(cluster ->
+            all.add(
+                served(
+                    "clusters." + cluster.name(),
+                    cluster.pool(),
+                    ways.shown(
+                        new ClusterCheckup(
+                            cluster,
+                            clusters,
+                            () ->
+                                ManagementCheckup.neededOf(
+                                    cluster,
+                                    configuration.clusters().values(),
+                                    clusters,
+                                    expected(cluster, roles.join())),
+                            RoleSource.of(configuration, cluster),
+                            language),
+                        () -> clusters.way(cluster.name())))));
     all.add(new HostingCheckup(hosting(), library::join, language));
     for (ClusterSettings cluster : configuration.clusters().values()) {
       cluster
           .argoCd()
           .management()
           .map(management -> configuration.clusters().get(management))
-          .map(
-              management ->
-                  new ManagementCheckup(
-                      cluster,
-                      management,
-                      clusters,
-                      () -> expected(cluster, roles.join()),
-                      language))
+          .map(management ->
+              new ManagementCheckup(
+                  cluster, management, clusters, () -> expected(cluster, roles.join()), language))
           .ifPresent(checkup -> all.add(served(checkup.part(), cluster.pool(), checkup)));
     }
     configuration
         .accounts()
         .values()
-        .forEach(
-            account ->
-                all.add(
-                    served(
-                        "accounts." + account.name(),
-                        account.pool(),
-                        ways.shown(
-                            new AccountCheckup(
-                                account,
-                                accounts,
-                                () -> new LeastRights(configuration, account, pinned.join()),
-                                language),
-                            stsOf(account)))));
+        .forEach(account ->
+            all.add(
+                served(
+                    "accounts." + account.name(),
+                    account.pool(),
+                    ways.shown(
+                        new AccountCheckup(
+                            account,
+                            accounts,
+                            () -> new LeastRights(configuration, account, pinned.join()),
+                            language),
+                        stsOf(account)))));
     for (NamedSystem system : configuration.systems().byName().values()) {
       Checkup read = new SystemCheckup(system, systems, language);
       Checkup checkup =
@@ -243,14 +233,13 @@ final class WorkerParts implements AutoCloseable {
         .ifPresent(to -> all.add(ways.reach("telemetry.traces", to.url())));
     configuration.people().duty().values().stream()
         .filter(schedule -> schedule.pagerDuty().isPresent())
-        .map(
-            schedule ->
-                new PagerDutyScheduleCheckup(
-                    schedule,
-                    configuration.people(),
-                    new PagerDutySchedules(
-                        new Systems(configuration.systems(), secrets::find, outbound)),
-                    language))
+        .map(schedule ->
+            new PagerDutyScheduleCheckup(
+                schedule,
+                configuration.people(),
+                new PagerDutySchedules(
+                    new Systems(configuration.systems(), secrets::find, outbound)),
+                language))
         .forEach(checkup -> all.add(served(checkup.part(), Optional.empty(), checkup)));
     return all;
   }

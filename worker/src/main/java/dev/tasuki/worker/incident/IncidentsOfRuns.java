@@ -116,13 +116,9 @@ public final class IncidentsOfRuns implements IncidentAccess {
 
   private Optional<IncidentView> find(String incident) {
     return IncidentIds.whole(incident)
-        .flatMap(
-            id ->
-                asked(
-                    () ->
-                        incidents
-                            .describe(IncidentWorkflow.idOf(id))
-                            .map(_ -> incidents.view(id))));
+        .flatMap(id ->
+            asked(
+                () -> incidents.describe(IncidentWorkflow.idOf(id)).map(_ -> incidents.view(id))));
   }
 
   @Override
@@ -142,11 +138,10 @@ public final class IncidentsOfRuns implements IncidentAccess {
 
   /** The incident that a run was started in. */
   Optional<String> incidentOf(String run) {
-    return asked(
-        () ->
-            incidents
-                .describe(run)
-                .map(it -> it.<String>getMemo(RunMemo.INCIDENT, String.class, String.class)));
+    return asked(() ->
+        incidents
+            .describe(run)
+            .map(it -> it.<String>getMemo(RunMemo.INCIDENT, String.class, String.class)));
   }
 
   private <T> T asked(Supplier<T> call) {

@@ -47,10 +47,8 @@ public final class WorkerIncidentActivities implements IncidentActivities {
       Optional<WorkflowExecutionMetadata> found =
           workflows
               .describe(id)
-              .filter(
-                  run ->
-                      List.of("", wanted.restrictedTo())
-                          .contains(IncidentClient.restrictedTo(run)));
+              .filter(run ->
+                  List.of("", wanted.restrictedTo()).contains(IncidentClient.restrictedTo(run)));
       boolean open = found.filter(IncidentClient::isOpen).isPresent();
       if (found.isEmpty()) {
         gone.add(id);
@@ -58,10 +56,8 @@ public final class WorkerIncidentActivities implements IncidentActivities {
         Optional<IncidentRun> run = view(id);
         if (run.isEmpty() || (!open && run.get().open())) {
           // Of one that was terminated, what it had changed still counts.
-          run.map(
-                  last ->
-                      last.gone(
-                          Objects.requireNonNullElse(found.get().getCloseTime(), last.started())))
+          run.map(last ->
+                  last.gone(Objects.requireNonNullElse(found.get().getCloseTime(), last.started())))
               .ifPresentOrElse(seen::add, () -> gone.add(id));
         } else {
           seen.add(run.get());

@@ -180,10 +180,9 @@ public final class SwitchWatch implements Switches, AutoCloseable {
             .map(Seen::board);
     if (fresh.filter(board -> refusal(board, change).isEmpty()).isEmpty()) {
       refusal(lookNow(now), change)
-          .ifPresent(
-              off -> {
-                throw off;
-              });
+          .ifPresent(off -> {
+            throw off;
+          });
     }
     // Last, because reading the board may have taken longer than the lease.
     side.checkActive();

@@ -90,14 +90,13 @@ public final class AlertmanagerRelay {
           .settings()
           .poll()
           .filter(this::isServedHere)
-          .ifPresent(
-              poll ->
-                  wanted.add(
-                      new Source(
-                          integration.name(),
-                          poll,
-                          heartbeat,
-                          integration.settings().replicaLabels())));
+          .ifPresent(poll ->
+              wanted.add(
+                  new Source(
+                      integration.name(),
+                      poll,
+                      heartbeat,
+                      integration.settings().replicaLabels())));
     }
     readers.keepOnly(wanted);
   }
@@ -197,10 +196,9 @@ public final class AlertmanagerRelay {
       String state =
           problem
               .map(Text::english)
-              .orElseGet(
-                  () ->
-                      "reads the Alertmanager %s of %s"
-                          .formatted(alertmanager.address(), poll.cluster()));
+              .orElseGet(() ->
+                  "reads the Alertmanager %s of %s"
+                      .formatted(alertmanager.address(), poll.cluster()));
       if (!state.equals(said)) {
         LOG.atLevel(problem.isPresent() ? Level.WARN : Level.INFO)
             .log(source.integration() + ": " + state);

@@ -141,9 +141,8 @@ final class PolledAlerts {
     return new Notification(
         episode,
         episode.sent.values().stream()
-            .map(
-                one ->
-                    one.deepCopy().put("status", "resolved").put("endsAt", episode.ends.toString()))
+            .map(one ->
+                one.deepCopy().put("status", "resolved").put("endsAt", episode.ends.toString()))
             .toList(),
         true);
   }

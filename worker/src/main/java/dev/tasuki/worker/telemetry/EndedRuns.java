@@ -45,11 +45,9 @@ public final class EndedRuns {
         configuration
             .telemetry()
             .traces()
-            .map(
-                to ->
-                    new RunTraces(
-                        OtlpExport.to(
-                            to, Outbound.of(configuration.outbound(), secrets), secrets)));
+            .map(to ->
+                new RunTraces(
+                    OtlpExport.to(to, Outbound.of(configuration.outbound(), secrets), secrets)));
   }
 
   public void report(RunView run) {

@@ -43,16 +43,15 @@ final class OtlpExport {
     Map<String, String> headers = new TreeMap<>();
     receiver
         .headers()
-        .forEach(
-            (name, secret) -> {
-              String value = secrets.find(secret);
-              // Java's client would quote such a value in its exception.
-              if (!value.matches("[ -~]+")) {
-                throw new IllegalArgumentException(
-                    "the secret of the header " + name + " is not one line of ASCII");
-              }
-              headers.put(name, value);
-            });
+        .forEach((name, secret) -> {
+          String value = secrets.find(secret);
+          // Java's client would quote such a value in its exception.
+          if (!value.matches("[ -~]+")) {
+            throw new IllegalArgumentException(
+                "the secret of the header " + name + " is not one line of ASCII");
+          }
+          headers.put(name, value);
+        });
     if (outbound.proxyFor(URI.create(receiver.url())).isPresent()) {
       outbound.proxyAuthorization().ifPresent(login -> headers.put("Proxy-Authorization", login));
     }

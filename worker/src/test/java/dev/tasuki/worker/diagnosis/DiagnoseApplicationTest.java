@@ -400,10 +400,9 @@ final class DiagnoseApplicationTest {
   void aWholeClusterIsListedWorstFirstAndWhatThereWasNoTimeForIsNamed() {
     List<ClusterSurvey.NamespaceState> namespaces =
         Stream.of("shop-migration-fails", "shop-healthy", "shop-redis-maxmemory", "late")
-            .map(
-                name ->
-                    new ClusterSurvey.NamespaceState(
-                        name, name.equals("late") ? List.of("Deployment/api") : List.of(), 0, 0, 1))
+            .map(name ->
+                new ClusterSurvey.NamespaceState(
+                    name, name.equals("late") ? List.of("Deployment/api") : List.of(), 0, 0, 1))
             .toList();
     AtomicInteger asked = new AtomicInteger();
 
@@ -457,8 +456,9 @@ final class DiagnoseApplicationTest {
     pods =
         List.of(
             """
-   {"metadata":{"namespace":"shop","name":"api"},"spec":{"containers":[{"name":"main"}]},
-    "status":%s}"""
+            {"metadata":{"namespace":"shop","name":"api"},"spec":{"containers":[{"name":"main"}]},
+             "status":%s}\
+            """
                 .formatted(
                     Files.readString(
                         Path.of(
@@ -468,10 +468,9 @@ final class DiagnoseApplicationTest {
     Instant start = Instant.now();
     log =
         IntStream.range(0, 10_100)
-            .mapToObj(
-                i ->
-                    start.plusMillis(50L * i)
-                        + (i == 0 ? " ERROR the tariff is empty" : " ERROR no price"))
+            .mapToObj(i ->
+                start.plusMillis(50L * i)
+                    + (i == 0 ? " ERROR the tariff is empty" : " ERROR no price"))
             .toList();
 
     Result result = diagnose("shop");
@@ -486,15 +485,17 @@ final class DiagnoseApplicationTest {
     pods =
         List.of(
             """
-   {"metadata":{"namespace":"shop","name":"api"},"spec":{"containers":[{"name":"main","resources":{"limits":{"cpu":"200m"}}}]},
-    "status":{"phase":"Running","conditions":[{"type":"Ready","status":"True"}]}}""");
+            {"metadata":{"namespace":"shop","name":"api"},"spec":{"containers":[{"name":"main","resources":{"limits":{"cpu":"200m"}}}]},
+             "status":{"phase":"Running","conditions":[{"type":"Ready","status":"True"}]}}\
+            """);
     assertThat(diagnose("shop").out())
         .contains("metrics, since no series were found")
         .doesNotContain("Leads");
 
     usage =
         """
-   {"metadata":{"namespace":"shop","name":"api"},"containers":[{"name":"main","usage":{"cpu":"198000000n","memory":"20Mi"}}]}""";
+        {"metadata":{"namespace":"shop","name":"api"},"containers":[{"name":"main","usage":{"cpu":"198000000n","memory":"20Mi"}}]}\
+        """;
     Result result = diagnose("shop");
 
     assertThat(result.code()).isZero();
@@ -512,18 +513,21 @@ final class DiagnoseApplicationTest {
     lists.put(
         "/apis",
         """
-  {"metadata":{"name":"keda.sh"},"versions":[{"version":"v1alpha1","resources":[{"resource":"scaledobjects",
-   "responseKind":{"kind":"ScaledObject"},"scope":"Namespaced","subresources":[{"subresource":"status"}]}]}]}""");
+        {"metadata":{"name":"keda.sh"},"versions":[{"version":"v1alpha1","resources":[{"resource":"scaledobjects",
+         "responseKind":{"kind":"ScaledObject"},"scope":"Namespaced","subresources":[{"subresource":"status"}]}]}]}\
+        """);
     lists.put(
         "/apis/apps/v1/namespaces/shop/deployments",
         """
-  {"metadata":{"namespace":"shop","name":"mailer"},"spec":{"replicas":0}}""");
+        {"metadata":{"namespace":"shop","name":"mailer"},"spec":{"replicas":0}}\
+        """);
     lists.put(
         "/apis/keda.sh/v1alpha1/namespaces/shop/scaledobjects",
         """
-  {"metadata":{"namespace":"shop","name":"mail","annotations":{"note":"private"}},
-   "spec":{"scaleTargetRef":{"name":"mailer"},"triggers":[{"metadata":{"host":"private"}}]},
-   "status":{"conditions":[{"type":"Ready","status":"False","reason":"ScaledObjectCheckFailed"}]}}""");
+        {"metadata":{"namespace":"shop","name":"mail","annotations":{"note":"private"}},
+         "spec":{"scaleTargetRef":{"name":"mailer"},"triggers":[{"metadata":{"host":"private"}}]},
+         "status":{"conditions":[{"type":"Ready","status":"False","reason":"ScaledObjectCheckFailed"}]}}\
+        """);
     Path file = folder.resolve("shop.json");
 
     Result result = diagnose("shop", "Deployment/mailer", Optional.of(file));
@@ -539,13 +543,15 @@ final class DiagnoseApplicationTest {
     lists.put(
         "/apis",
         """
-  {"metadata":{"name":"velero.io"},"versions":[{"version":"v1","resources":[{"resource":"schedules",
-   "responseKind":{"kind":"Schedule"},"scope":"Namespaced","verbs":["get","list"]}]}]}""");
+        {"metadata":{"name":"velero.io"},"versions":[{"version":"v1","resources":[{"resource":"schedules",
+         "responseKind":{"kind":"Schedule"},"scope":"Namespaced","verbs":["get","list"]}]}]}\
+        """);
     lists.put(
         "/apis/velero.io/v1/namespaces/shop/schedules",
         """
-  {"metadata":{"namespace":"shop","name":"daily"},"spec":{"schedule":"0 2 * * *","paused":true},
-   "status":{"phase":"Enabled","lastBackup":"%s"}}"""
+        {"metadata":{"namespace":"shop","name":"daily"},"spec":{"schedule":"0 2 * * *","paused":true},
+         "status":{"phase":"Enabled","lastBackup":"%s"}}\
+        """
             .formatted(Instant.now().minus(Duration.ofDays(3))));
 
     assertThat(diagnose("shop").out()).contains("Cause 1: Schedule.velero.io/daily is suspended");

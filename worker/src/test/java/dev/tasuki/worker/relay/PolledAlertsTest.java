@@ -39,12 +39,11 @@ final class PolledAlertsTest {
     alerts.delivered(due, at(minute));
     return due.stream()
         .flatMap(one -> one.alerts().stream())
-        .map(
-            one ->
-                one.at("/labels/alertname").asText()
-                    + one.at("/labels/replica").asText()
-                    + " "
-                    + one.path("status").asText())
+        .map(one ->
+            one.at("/labels/alertname").asText()
+                + one.at("/labels/replica").asText()
+                + " "
+                + one.path("status").asText())
         .toList();
   }
 

@@ -139,10 +139,9 @@ public final class BreakersOfTarget implements BreakerWorkflow {
     board.breakers().forEach(b -> lines.add("- " + b.inWords().in(language)));
     board
         .starts()
-        .forEach(
-            start ->
-                lines.add(
-                    Text.of("temporal-ui.breaker.started", start.run(), start.at()).in(language)));
+        .forEach(start ->
+            lines.add(
+                Text.of("temporal-ui.breaker.started", start.run(), start.at()).in(language)));
     Workflow.setCurrentDetails(
         lines.isEmpty()
             ? Text.of("temporal-ui.breaker.nothing").in(language)
@@ -185,13 +184,12 @@ public final class BreakersOfTarget implements BreakerWorkflow {
 
   @Override
   public void checkClose(Signed<BreakerRecord> signed) {
-    allowed(
-        () -> {
-          BreakerRecord order = verifier.verify(signed);
-          if (said(order).isEmpty()) {
-            board.check(order, now());
-          }
-        });
+    allowed(() -> {
+      BreakerRecord order = verifier.verify(signed);
+      if (said(order).isEmpty()) {
+        board.check(order, now());
+      }
+    });
   }
 
   @Override
@@ -216,9 +214,8 @@ public final class BreakersOfTarget implements BreakerWorkflow {
 
   private Optional<Text> said(BreakerRecord order) {
     return closed.stream()
-        .filter(
-            one ->
-                one.clickId().equals(order.clickId()) && one.person().equals(order.person().name()))
+        .filter(one ->
+            one.clickId().equals(order.clickId()) && one.person().equals(order.person().name()))
         .map(Closed::messageText)
         .findFirst();
   }

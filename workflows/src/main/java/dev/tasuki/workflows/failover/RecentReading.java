@@ -32,12 +32,11 @@ final class RecentReading<T> {
 
   private synchronized T read(long time) {
     return knownSince(time)
-        .orElseGet(
-            () -> {
-              long askedAt = nanos.getAsLong();
-              T value = source.get();
-              last = Optional.of(new Answer<>(value, askedAt));
-              return value;
-            });
+        .orElseGet(() -> {
+          long askedAt = nanos.getAsLong();
+          T value = source.get();
+          last = Optional.of(new Answer<>(value, askedAt));
+          return value;
+        });
   }
 }

@@ -156,11 +156,8 @@ public record StandbyCheckup(
     if (beat.filter(it -> !isOlder(it.at(), LATE)).isEmpty()) {
       problems.add(wrong("checkup.standby.temporal-late", LATE.toMinutes()));
     }
-    beat.ifPresent(
-        it ->
-            comparison.apply(it.processes()).stream()
-                .filter(Diagnosis::wrong)
-                .forEach(problems::add));
+    beat.ifPresent(it ->
+        comparison.apply(it.processes()).stream().filter(Diagnosis::wrong).forEach(problems::add));
     return problems;
   }
 

@@ -96,13 +96,11 @@ public final class HistoryProtection {
   public Optional<Hidden> hidden(Payload value) {
     return proofs
         .filter(_ -> TasukiData.isHidden(value))
-        .flatMap(
-            by ->
-                by.label(value)
-                    .map(
-                        label ->
-                            new Hidden(
-                                label.workflow(),
-                                () -> by.reader(_ -> {}).decode(List.of(value)).getFirst())));
+        .flatMap(by ->
+            by.label(value)
+                .map(label ->
+                    new Hidden(
+                        label.workflow(),
+                        () -> by.reader(_ -> {}).decode(List.of(value)).getFirst())));
   }
 }

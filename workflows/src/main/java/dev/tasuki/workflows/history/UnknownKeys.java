@@ -40,12 +40,11 @@ final class UnknownKeys implements Checkup {
   @Override
   public List<Diagnosis> look() {
     return last.filter(met -> clock.instant().isBefore(met.at().plus(REMEMBERED))).stream()
-        .map(
-            met ->
-                Diagnosis.degraded(
-                    part(),
-                    Text.of("history-key.unknown", met.key()).english(),
-                    Text.of("history-key.unknown.hint").english()))
+        .map(met ->
+            Diagnosis.degraded(
+                part(),
+                Text.of("history-key.unknown", met.key()).english(),
+                Text.of("history-key.unknown.hint").english()))
         .toList();
   }
 }

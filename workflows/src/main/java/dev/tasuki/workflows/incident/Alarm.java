@@ -32,10 +32,9 @@ final class Alarm {
         Duration.ofMillis(
             Math.max(1, Duration.between(now(), wanted.get()).plusNanos(999_999).toMillis()));
     CancellationScope scope =
-        Workflow.newCancellationScope(
-            () -> {
-              var _ = Workflow.newTimer(wait).handle((_, cancelled) -> cancelled == null && rang());
-            });
+        Workflow.newCancellationScope(() -> {
+          var _ = Workflow.newTimer(wait).handle((_, cancelled) -> cancelled == null && rang());
+        });
     timer = Optional.of(scope);
     scope.run();
   }

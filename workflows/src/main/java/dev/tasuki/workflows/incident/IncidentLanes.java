@@ -118,28 +118,26 @@ final class IncidentLanes {
   /** Begins what is due. */
   void serve() {
     IncidentView view = machine.view().brief(CARD_ENTRIES);
-    ways.forEach(
-        (way, lane) -> {
-          Optional<IncidentNotice> notice = machine.unsent(way);
-          if (lane.free() && way == PagingMethod.SLACK && origin.announce()) {
-            if (notice.isPresent() || !carded.equals(Optional.of(view))) {
-              lane.begin(this::slack);
-            }
-          } else if (lane.free() && notice.isPresent()) {
-            lane.begin(() -> deliver(notice.get()));
-          }
-        });
+    ways.forEach((way, lane) -> {
+      Optional<IncidentNotice> notice = machine.unsent(way);
+      if (lane.free() && way == PagingMethod.SLACK && origin.announce()) {
+        if (notice.isPresent() || !carded.equals(Optional.of(view))) {
+          lane.begin(this::slack);
+        }
+      } else if (lane.free() && notice.isPresent()) {
+        lane.begin(() -> deliver(notice.get()));
+      }
+    });
     if (journal.free() && !machine.unjournalled().isEmpty()) {
       journal.begin(() -> journal(view.id()));
     }
     ListedIncident entry = listed(view);
     if (register.free() && !listed.equals(Optional.of(entry))) {
       listed = Optional.of(entry);
-      register.begin(
-          () -> {
-            InWorkflow.tell(IncidentRegister.ID, IncidentRegister.CHANGED, entry);
-            return true;
-          });
+      register.begin(() -> {
+        InWorkflow.tell(IncidentRegister.ID, IncidentRegister.CHANGED, entry);
+        return true;
+      });
     }
     if (!watched.containsAll(machine.watched())) {
       betweenLooks = Duration.ZERO;

@@ -37,10 +37,9 @@ final class PagerWatch {
   Optional<Instant> next() {
     return machine.paged().stream()
         .filter(_ -> lane.free())
-        .map(
-            call ->
-                Collections.max(List.of(asked, call.since()))
-                    .plus(call.since().plus(OLD).isAfter(asked) ? OFTEN : SELDOM))
+        .map(call ->
+            Collections.max(List.of(asked, call.since()))
+                .plus(call.since().plus(OLD).isAfter(asked) ? OFTEN : SELDOM))
         .min(Comparator.naturalOrder());
   }
 

@@ -73,21 +73,19 @@ public final class RegisterOfIncidents implements IncidentRegister {
   /** Ignores cancellation, which would leave the open incidents unlisted. */
   @Override
   public void keep(Listing sameListing) {
-    Workflow.newDetachedCancellationScope(
-            () ->
-                Workflow.await(
-                    () -> LedIncident.isLong(longestHistory) && Workflow.isEveryHandlerFinished()))
+    Workflow.newDetachedCancellationScope(() ->
+            Workflow.await(
+                () -> LedIncident.isLong(longestHistory) && Workflow.isEveryHandlerFinished()))
         .run();
     Workflow.continueAsNew(ContinueAsNewOptions.newBuilder().setMemo(memo()).build(), list());
   }
 
   @Override
   public void checkOpen(Signed<IncidentOrigin> signed, IncidentIds.@Nullable Numbered journalled) {
-    allowed(
-        () -> {
-          IncidentOrigin origin = LedIncident.believed(signed, signed.body().person(), verifier);
-          CommandBounds.check(origin.opening(), now());
-        });
+    allowed(() -> {
+      IncidentOrigin origin = LedIncident.believed(signed, signed.body().person(), verifier);
+      CommandBounds.check(origin.opening(), now());
+    });
   }
 
   @Override

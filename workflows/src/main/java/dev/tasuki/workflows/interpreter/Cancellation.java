@@ -43,12 +43,11 @@ final class Cancellation {
   private void told(Text who) {
     run.note(who);
     run.memory.ending =
-        run.memory.ending.map(
-            ending ->
-                new RunMemory.Ending(
-                    ending.outcome(),
-                    ending.messageText().replace(CANCELLED, who),
-                    ending.undo(),
-                    ending.stop()));
+        run.memory.ending.map(ending ->
+            new RunMemory.Ending(
+                ending.outcome(),
+                ending.messageText().replace(CANCELLED, who),
+                ending.undo(),
+                ending.stop()));
   }
 }

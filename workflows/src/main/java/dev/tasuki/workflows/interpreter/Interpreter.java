@@ -214,12 +214,11 @@ public final class Interpreter {
   /** Maps the id of each pending call about a step to its owner, which may be an enclosing gate. */
   public SortedMap<String, String> callsAbout(String path) {
     SortedMap<String, String> calls = new TreeMap<>();
-    run.memory.pending.forEach(
-        (id, it) -> {
-          if (it.due().isEmpty() && (it.path().equals(path) || it.subject().equals(path))) {
-            calls.put(id, it.path());
-          }
-        });
+    run.memory.pending.forEach((id, it) -> {
+      if (it.due().isEmpty() && (it.path().equals(path) || it.subject().equals(path))) {
+        calls.put(id, it.path());
+      }
+    });
     return calls;
   }
 

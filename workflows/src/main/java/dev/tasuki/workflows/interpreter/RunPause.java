@@ -40,14 +40,13 @@ final class RunPause {
   void watchParent() {
     if (run.memory.follows(RuleChange.PAUSED_CHILD_WATCHES_THE_SWITCHES)) {
       inherited()
-          .ifPresent(
-              since ->
-                  run.call(
-                      StepTree.ROOT,
-                      ServiceCall.PARENT_PAUSE,
-                      since,
-                      SwitchWait.ofPausedChild(run.reference),
-                      "waits for a switch"));
+          .ifPresent(since ->
+              run.call(
+                  StepTree.ROOT,
+                  ServiceCall.PARENT_PAUSE,
+                  since,
+                  SwitchWait.ofPausedChild(run.reference),
+                  "waits for a switch"));
     }
   }
 

@@ -120,15 +120,14 @@ public final class FairLock implements LockWorkflow {
       telling++;
       var _ =
           Async.function(signal::getAsBoolean)
-              .handle(
-                  (heard, failure) -> {
-                    telling--;
-                    if (failure == null && !heard) {
-                      unheard.run();
-                    }
-                    due = true;
-                    return true;
-                  });
+              .handle((heard, failure) -> {
+                telling--;
+                if (failure == null && !heard) {
+                  unheard.run();
+                }
+                due = true;
+                return true;
+              });
     }
   }
 

@@ -72,10 +72,9 @@ public final class LockQueue {
       return true;
     }
     Optional<LockClaim> sharer = renew(sharers, request);
-    sharer.ifPresent(
-        claim -> {
-          var _ = tell(claim, LockUpdate.Word.GRANTED, 0);
-        });
+    sharer.ifPresent(claim -> {
+      var _ = tell(claim, LockUpdate.Word.GRANTED, 0);
+    });
     Optional<LockClaim> waiter = renew(queue, request);
     waiter.ifPresent(untold::add);
     return sharer.isPresent() || waiter.isPresent();

@@ -62,19 +62,18 @@ final class LockWatches {
     HolderWatch activity = Workflow.newActivityStub(HolderWatch.class, OPTIONS);
     var _ =
         Async.function(activity::watch, key)
-            .handle(
-                (answer, failure) -> {
-                  watch = false;
-                  switch (failure) {
-                    case null -> gone.accept(answer.gone());
-                    case ActivityFailure given ->
-                        Workflow.getLogger(LockWatches.class)
-                            .warn("The watch of lock {} ended: {}", key, given.getMessage());
-                    default -> throw failure;
-                  }
-                  due.run();
-                  return true;
-                });
+            .handle((answer, failure) -> {
+              watch = false;
+              switch (failure) {
+                case null -> gone.accept(answer.gone());
+                case ActivityFailure given ->
+                    Workflow.getLogger(LockWatches.class)
+                        .warn("The watch of lock {} ended: {}", key, given.getMessage());
+                default -> throw failure;
+              }
+              due.run();
+              return true;
+            });
   }
 
   /** Watches once in a while. */
@@ -108,12 +107,11 @@ final class LockWatches {
   private void startTimer(Duration duration, String summary, Runnable then) {
     var _ =
         Workflow.newTimer(duration, TimerOptions.newBuilder().setSummary(summary).build())
-            .handle(
-                (_, failure) -> {
-                  if (failure == null) {
-                    then.run();
-                  }
-                  return true;
-                });
+            .handle((_, failure) -> {
+              if (failure == null) {
+                then.run();
+              }
+              return true;
+            });
   }
 }

@@ -152,12 +152,11 @@ public final class IncidentClient {
   /** The incident that a failure of this target and service belongs to. Asks no worker. */
   public Optional<ListedIncident> joinable(String target, String service) {
     return describe(IncidentRegister.ID)
-        .map(
-            register ->
-                register.<IncidentRegister.Listing>getMemo(
-                    IncidentRegister.JOINABLE,
-                    IncidentRegister.Listing.class,
-                    IncidentRegister.Listing.class))
+        .map(register ->
+            register.<IncidentRegister.Listing>getMemo(
+                IncidentRegister.JOINABLE,
+                IncidentRegister.Listing.class,
+                IncidentRegister.Listing.class))
         .flatMap(listing -> ListedIncident.of(listing.incidents(), target, service));
   }
 }

@@ -30,12 +30,11 @@ record OnCallClient(WorkflowClient client, ScheduledExecutorService timer) {
             .build();
     try {
       WorkflowExecutionInfo info =
-          inTime(
-                  () ->
-                      client
-                          .getWorkflowServiceStubs()
-                          .blockingStub()
-                          .describeWorkflowExecution(request))
+          inTime(() ->
+                  client
+                      .getWorkflowServiceStubs()
+                      .blockingStub()
+                      .describeWorkflowExecution(request))
               .getWorkflowExecutionInfo();
       return Optional.of(info.getExecution().getRunId() + " " + info.getHistoryLength())
           .filter(
@@ -49,11 +48,10 @@ record OnCallClient(WorkflowClient client, ScheduledExecutorService timer) {
   }
 
   OnCallBoard board() {
-    return inTime(
-        () ->
-            client
-                .newUntypedWorkflowStub(OnCallWorkflow.ID)
-                .query(OnCallWorkflow.BOARD, OnCallBoard.class));
+    return inTime(() ->
+        client
+            .newUntypedWorkflowStub(OnCallWorkflow.ID)
+            .query(OnCallWorkflow.BOARD, OnCallBoard.class));
   }
 
   /** False if another process was first. */
@@ -75,11 +73,10 @@ record OnCallClient(WorkflowClient client, ScheduledExecutorService timer) {
 
   void tell(OnCallWorkflow.Read read) {
     var _ =
-        inTime(
-            () -> {
-              client.newUntypedWorkflowStub(OnCallWorkflow.ID).signal(OnCallWorkflow.READ, read);
-              return read;
-            });
+        inTime(() -> {
+          client.newUntypedWorkflowStub(OnCallWorkflow.ID).signal(OnCallWorkflow.READ, read);
+          return read;
+        });
   }
 
   private <T> T inTime(Supplier<T> call) {

@@ -120,15 +120,10 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
         .forEach(pause -> lines.add("- " + pause.inWords().in(language)));
     board.freezes().stream()
         .map(Signed::body)
-        .forEach(
-            one ->
-                lines.add(
-                    Text.of(
-                            "temporal-ui.pause.freeze",
-                            one.name(),
-                            one.person().name(),
-                            one.reason())
-                        .in(language)));
+        .forEach(one ->
+            lines.add(
+                Text.of("temporal-ui.pause.freeze", one.name(), one.person().name(), one.reason())
+                    .in(language)));
     Workflow.setCurrentDetails(
         lines.isEmpty()
             ? Text.of("temporal-ui.pause.nothing").in(language)
@@ -137,13 +132,12 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
 
   @Override
   public void checkTurn(Signed<SwitchRecord> signed) {
-    allowed(
-        () -> {
-          SwitchRecord order = verifier.verify(signed);
-          if (told(order.clickId(), order.person()).isEmpty()) {
-            board.check(order);
-          }
-        });
+    allowed(() -> {
+      SwitchRecord order = verifier.verify(signed);
+      if (told(order.clickId(), order.person()).isEmpty()) {
+        board.check(order);
+      }
+    });
   }
 
   @Override
@@ -183,13 +177,12 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
 
   @Override
   public void checkFreeze(Signed<FreezeRecord> signed) {
-    allowed(
-        () -> {
-          FreezeRecord order = verifier.verify(signed);
-          if (told(order.clickId(), order.person()).isEmpty()) {
-            board.check(order, now());
-          }
-        });
+    allowed(() -> {
+      FreezeRecord order = verifier.verify(signed);
+      if (told(order.clickId(), order.person()).isEmpty()) {
+        board.check(order, now());
+      }
+    });
   }
 
   @Override

@@ -126,11 +126,9 @@ final class ClaimCheck implements PayloadCodec {
         waiting(
                 () -> from.get(reference.stored()),
                 Text.of("payload.unreadable", name, from.place()))
-            .orElseThrow(
-                () ->
-                    outage(
-                        unreachable(
-                            Text.of("payload.missing", name, from.place()), Optional.empty())));
+            .orElseThrow(() ->
+                outage(
+                    unreachable(Text.of("payload.missing", name, from.place()), Optional.empty())));
     if (!PayloadStore.digestOf(bytes).equals(reference.stored())) {
       throw outage(
           unreachable(Text.of("payload.other-content", from.place(), name), Optional.empty()));
@@ -147,15 +145,13 @@ final class ClaimCheck implements PayloadCodec {
 
   /** A store may take longer than the second that workflow code has. */
   private static <T> T waiting(Asking<T> store, Text outage) {
-    return WorkflowUnsafe.deadlockDetectorOff(
-        () -> {
-          try {
-            return store.ask();
-          } catch (PayloadStoreException e) {
-            throw outage(
-                unreachable(Text.of("cause.with-detail", outage, e.text()), Optional.of(e)));
-          }
-        });
+    return WorkflowUnsafe.deadlockDetectorOff(() -> {
+      try {
+        return store.ask();
+      } catch (PayloadStoreException e) {
+        throw outage(unreachable(Text.of("cause.with-detail", outage, e.text()), Optional.of(e)));
+      }
+    });
   }
 
   private static RunbookException unreachable(Text what, Optional<PayloadStoreException> cause) {

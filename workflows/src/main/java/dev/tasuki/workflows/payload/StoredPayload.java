@@ -61,12 +61,11 @@ record StoredPayload(String stored, int bytes) {
     Map<String, ByteString> original = new TreeMap<>();
     reference
         .getMetadataMap()
-        .forEach(
-            (key, value) -> {
-              if (key.startsWith(ORIGINAL)) {
-                original.put(key.substring(ORIGINAL.length()), value);
-              }
-            });
+        .forEach((key, value) -> {
+          if (key.startsWith(ORIGINAL)) {
+            original.put(key.substring(ORIGINAL.length()), value);
+          }
+        });
     return Payload.newBuilder().putAllMetadata(original).setData(data).build();
   }
 }

@@ -162,10 +162,9 @@ public final class ReviewOfRun implements ReviewWorkflow {
     }
     String end =
         reviewed
-            .map(
-                review ->
-                    Text.of("temporal-ui.review.reviewed", review.person().name(), review.at())
-                        .in(language))
+            .map(review ->
+                Text.of("temporal-ui.review.reviewed", review.person().name(), review.at())
+                    .in(language))
             .orElse(Text.of("temporal-ui.review.waits", run).in(language));
     Workflow.setCurrentDetails(text + "\n" + end);
   }

@@ -190,12 +190,11 @@ final class Announcements {
     turn = Optional.of(due);
     var _ =
         Workflow.newTimer(after, MISSED)
-            .thenApply(
-                _ -> {
-                  turn = turn.filter(at -> !at.equals(due));
-                  behind.ifPresent(_ -> remind());
-                  return changed;
-                });
+            .thenApply(_ -> {
+              turn = turn.filter(at -> !at.equals(due));
+              behind.ifPresent(_ -> remind());
+              return changed;
+            });
   }
 
   private void keepUpToDate() {

@@ -88,12 +88,11 @@ public final class CallSharing {
     List<RunOrder.Call> members = new ArrayList<>(List.of(first));
     if (isLight(first)) {
       later.stream()
-          .filter(
-              it ->
-                  it instanceof RunOrder.Call call
-                      && isAlike(first, call)
-                      && code.equals(code(call))
-                      && isLight(call))
+          .filter(it ->
+              it instanceof RunOrder.Call call
+                  && isAlike(first, call)
+                  && code.equals(code(call))
+                  && isLight(call))
           .limit(MOST_CALLS - 1)
           .forEach(it -> members.add((RunOrder.Call) it));
     }

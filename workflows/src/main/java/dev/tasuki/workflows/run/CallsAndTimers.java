@@ -47,13 +47,11 @@ final class CallsAndTimers {
         () ->
             ActivityPolicies.stub(call)
                 .executeAsync(call.activity(), call.kind().answer(), input)
-                .handle(
-                    (answer, failure) -> {
-                      scopes.remove(call.id());
-                      inbox.accept(
-                          failure == null ? answered(call, answer) : failed(call, failure));
-                      return true;
-                    }));
+                .handle((answer, failure) -> {
+                  scopes.remove(call.id());
+                  inbox.accept(failure == null ? answered(call, answer) : failed(call, failure));
+                  return true;
+                }));
   }
 
   /**
@@ -64,21 +62,18 @@ final class CallsAndTimers {
   void call(CallSharing.Shared shared, Consumer<CallSharing.Outcome> again) {
     portions.send(Math.ceilDiv(shared.members().size(), CallSharing.CALLS_OF_ONE_WEIGHT));
     CancellationScope scope =
-        Workflow.newDetachedCancellationScope(
-            () ->
-                ActivityPolicies.stub(shared.call())
-                    .executeAsync(
-                        shared.call().activity(), SharedAnswer.class, shared.call().input())
-                    .handle(
-                        (answer, failure) -> {
-                          CallSharing.Outcome outcome =
-                              failure == null
-                                  ? CallSharing.answered(shared, answer)
-                                  : CallSharing.failed(shared, Failures.of(failure));
-                          ended(shared, outcome.events());
-                          again.accept(outcome);
-                          return true;
-                        }));
+        Workflow.newDetachedCancellationScope(() ->
+            ActivityPolicies.stub(shared.call())
+                .executeAsync(shared.call().activity(), SharedAnswer.class, shared.call().input())
+                .handle((answer, failure) -> {
+                  CallSharing.Outcome outcome =
+                      failure == null
+                          ? CallSharing.answered(shared, answer)
+                          : CallSharing.failed(shared, Failures.of(failure));
+                  ended(shared, outcome.events());
+                  again.accept(outcome);
+                  return true;
+                }));
     shared.members().stream()
         .filter(CallSharing::isCancelledWith)
         .forEach(it -> scopes.put(it.id(), scope));
@@ -122,14 +117,13 @@ final class CallsAndTimers {
         timer.id(),
         () ->
             Workflow.newTimer(timer.duration(), options)
-                .handle(
-                    (_, failure) -> {
-                      scopes.remove(timer.id());
-                      if (failure == null) {
-                        inbox.accept(new Event.TimerFired(timer.id()));
-                      }
-                      return true;
-                    }));
+                .handle((_, failure) -> {
+                  scopes.remove(timer.id());
+                  if (failure == null) {
+                    inbox.accept(new Event.TimerFired(timer.id()));
+                  }
+                  return true;
+                }));
   }
 
   /** Starts an activity or a child; may wait for the next workflow task. */

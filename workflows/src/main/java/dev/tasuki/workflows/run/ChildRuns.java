@@ -55,32 +55,29 @@ public final class ChildRuns {
     var _ =
         child
             .executeAsync(RunOutcome.class, input)
-            .handle(
-                (outcome, failure) -> {
-                  if (order.await()) {
-                    inbox.accept(failure == null ? ended(order, outcome) : failed(order, failure));
-                  }
-                  return true;
-                });
+            .handle((outcome, failure) -> {
+              if (order.await()) {
+                inbox.accept(failure == null ? ended(order, outcome) : failed(order, failure));
+              }
+              return true;
+            });
     var _ =
         child
             .getExecution()
-            .handle(
-                (_, failure) -> {
-                  if (failure == null) {
-                    begun.run();
-                  }
-                  return true;
-                });
+            .handle((_, failure) -> {
+              if (failure == null) {
+                begun.run();
+              }
+              return true;
+            });
     if (!order.await()) {
       var _ =
           child
               .getExecution()
-              .handle(
-                  (execution, failure) -> {
-                    inbox.accept(failure == null ? started(order) : failed(order, failure));
-                    return true;
-                  });
+              .handle((execution, failure) -> {
+                inbox.accept(failure == null ? started(order) : failed(order, failure));
+                return true;
+              });
     }
   }
 

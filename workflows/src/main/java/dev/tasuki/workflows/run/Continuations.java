@@ -114,10 +114,9 @@ final class Continuations {
             .setTypedSearchAttributes(
                 input
                     .tags()
-                    .map(
-                        tags ->
-                            tags.following(interpreter.memory())
-                                .attributes(interpreter.excerpt().view().state()))
+                    .map(tags ->
+                        tags.following(interpreter.memory())
+                            .attributes(interpreter.excerpt().view().state()))
                     .orElseGet(Workflow::getTypedSearchAttributes))
             .setMemo(RunMemo.of(input.runbook().definition(), input.start().body()))
             .build(),

@@ -17,12 +17,11 @@ public final class LargeRuns {
 
   static boolean mayHaveManyItems(RunbookDefinition runbook) {
     return Outline.of(runbook).placedSteps().stream()
-        .anyMatch(
-            placed ->
-                placed.outwards().stream()
-                        .mapToDouble(it -> it.step() instanceof Step.Loop loop ? loop.max() : 1)
-                        .reduce(1, (one, other) -> one * other)
-                    > MANY);
+        .anyMatch(placed ->
+            placed.outwards().stream()
+                    .mapToDouble(it -> it.step() instanceof Step.Loop loop ? loop.max() : 1)
+                    .reduce(1, (one, other) -> one * other)
+                > MANY);
   }
 
   public static Duration taskTimeout(RunbookDefinition runbook) {

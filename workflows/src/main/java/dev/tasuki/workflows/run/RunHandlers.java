@@ -136,12 +136,11 @@ public final class RunHandlers implements RunOperations {
   @Override
   public void checkCommand(Signed<CommandRecord> command) {
     Interpreter interpreter = run.get();
-    allowed(
-        () -> {
-          CommandRecord body = signatures.verified(command);
-          interpreter.check(body);
-          interpreter.checkInputs(body);
-        });
+    allowed(() -> {
+      CommandRecord body = signatures.verified(command);
+      interpreter.check(body);
+      interpreter.checkInputs(body);
+    });
   }
 
   @Override

@@ -89,12 +89,10 @@ final class RunJournal {
   void began(RunInput input) {
     if (input.carried().isEmpty()) {
       boolean child = Workflow.getInfo().getParentWorkflowId().isPresent();
-      due.add(
-          entries -> {
-            journal.attach(
-                input.start().body().definitionDigest(), () -> Json.write(input.runbook()));
-            return entries.start(input.start(), child);
-          });
+      due.add(entries -> {
+        journal.attach(input.start().body().definitionDigest(), () -> Json.write(input.runbook()));
+        return entries.start(input.start(), child);
+      });
       write();
     }
   }

@@ -74,11 +74,10 @@ public record RunTags(boolean searchable, boolean again, List<String> fixed) {
     start
         .occasion()
         .filter(occasion -> occasion.restrictedTo().isEmpty())
-        .ifPresent(
-            occasion -> {
-              add(tags, "incident", occasion.incident());
-              add(tags, "drill", occasion.drill() ? "yes" : "");
-            });
+        .ifPresent(occasion -> {
+          add(tags, "incident", occasion.incident());
+          add(tags, "drill", occasion.drill() ? "yes" : "");
+        });
     if (runbook.temporary().isEmpty()) {
       tags.add(NOT_TEMPORARY);
     }

@@ -96,11 +96,10 @@ public final class StandingOfNamespace implements StandingWorkflow {
 
   private Stream<StandingApproval> reminders() {
     return board.approvals().stream()
-        .filter(
-            it ->
-                it.whyOver(InWorkflow.now()).isEmpty()
-                    && !it.grants().isEmpty()
-                    && StandingNotice.reminderDue(it).isAfter(remindedUntil));
+        .filter(it ->
+            it.whyOver(InWorkflow.now()).isEmpty()
+                && !it.grants().isEmpty()
+                && StandingNotice.reminderDue(it).isAfter(remindedUntil));
   }
 
   private void remind() {
@@ -114,11 +113,10 @@ public final class StandingOfNamespace implements StandingWorkflow {
   private void post(StandingNotice notice) {
     posting++;
     var _ =
-        Async.procedure(
-            () -> {
-              call(ActivityNames.STANDING_NOTICE, Duration.ofHours(1), notice);
-              posting--;
-            });
+        Async.procedure(() -> {
+          call(ActivityNames.STANDING_NOTICE, Duration.ofHours(1), notice);
+          posting--;
+        });
   }
 
   private static void call(String activity, Duration total, Record input) {
@@ -157,15 +155,14 @@ public final class StandingOfNamespace implements StandingWorkflow {
 
   @Override
   public void check(StandingEvent event) {
-    InWorkflow.allowed(
-        () -> {
-          if (event instanceof StandingEvent.Requested it) {
-            verifier.verify(it.request());
-          } else if (event instanceof StandingEvent.Decided it) {
-            verifier.verify(it.decision());
-          }
-          var _ = board().after(event, InWorkflow.now());
-        });
+    InWorkflow.allowed(() -> {
+      if (event instanceof StandingEvent.Requested it) {
+        verifier.verify(it.request());
+      } else if (event instanceof StandingEvent.Decided it) {
+        verifier.verify(it.decision());
+      }
+      var _ = board().after(event, InWorkflow.now());
+    });
   }
 
   /** A reset applies updates again without their validator, so this can still refuse one. */

@@ -47,16 +47,14 @@ public record TemporalStanding(WorkflowClient client, Optional<Instant> restored
 
   @Override
   public StandingBoard board() {
-    return inTime(
-        () ->
-            status(StandingWorkflow.TYPE)
-                .filter(WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING::equals)
-                .map(
-                    _ ->
-                        client
-                            .newUntypedWorkflowStub(StandingWorkflow.TYPE)
-                            .query(StandingWorkflow.BOARD, StandingBoard.class))
-                .orElse(StandingBoard.EMPTY));
+    return inTime(() ->
+        status(StandingWorkflow.TYPE)
+            .filter(WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING::equals)
+            .map(_ ->
+                client
+                    .newUntypedWorkflowStub(StandingWorkflow.TYPE)
+                    .query(StandingWorkflow.BOARD, StandingBoard.class))
+            .orElse(StandingBoard.EMPTY));
   }
 
   @Override
@@ -74,12 +72,11 @@ public record TemporalStanding(WorkflowClient client, Optional<Instant> restored
             .setUpdateName(StandingWorkflow.APPLY)
             .setWaitForStage(WorkflowUpdateStage.COMPLETED)
             .build();
-    return inTime(
-        () ->
-            client
-                .newUntypedWorkflowStub(StandingWorkflow.TYPE, options)
-                .executeUpdateWithStart(
-                    update, new Object[] {event}, new Object[] {StandingWorkflow.Kept.NOTHING}));
+    return inTime(() ->
+        client
+            .newUntypedWorkflowStub(StandingWorkflow.TYPE, options)
+            .executeUpdateWithStart(
+                update, new Object[] {event}, new Object[] {StandingWorkflow.Kept.NOTHING}));
   }
 
   @Override
@@ -92,34 +89,25 @@ public record TemporalStanding(WorkflowClient client, Optional<Instant> restored
         inTime(() -> client.getWorkflowServiceStubs().blockingStub().describeNamespace(request))
             .getFailoverHistoryList()
             .stream()
-            .map(
-                it ->
-                    Instant.ofEpochSecond(
-                        it.getFailoverTime().getSeconds(), it.getFailoverTime().getNanos()));
+            .map(it ->
+                Instant.ofEpochSecond(
+                    it.getFailoverTime().getSeconds(), it.getFailoverTime().getNanos()));
     return Stream.concat(restoredAt.stream(), failovers).max(Comparator.naturalOrder());
   }
 
   @Override
   public Optional<RunView> view(String run) {
-    return inTime(
-        () ->
-            status(run)
-                .filter(status -> !ENDED_BY_FORCE.contains(status))
-                .flatMap(
-                    status ->
-                        Optional.of(
-                                client
-                                    .newUntypedWorkflowStub(run)
-                                    .query(
-                                        RunOperations.FOLDED_VIEW,
-                                        RunView.class,
-                                        ItemSelection.SAMPLES))
-                            .filter(
-                                view ->
-                                    status
-                                            == WorkflowExecutionStatus
-                                                .WORKFLOW_EXECUTION_STATUS_RUNNING
-                                        || view.state().ended())));
+    return inTime(() ->
+        status(run)
+            .filter(status -> !ENDED_BY_FORCE.contains(status))
+            .flatMap(status ->
+                Optional.of(
+                        client
+                            .newUntypedWorkflowStub(run)
+                            .query(RunOperations.FOLDED_VIEW, RunView.class, ItemSelection.SAMPLES))
+                    .filter(view ->
+                        status == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING
+                            || view.state().ended())));
   }
 
   private Optional<WorkflowExecutionStatus> status(String id) {
@@ -140,12 +128,11 @@ public record TemporalStanding(WorkflowClient client, Optional<Instant> restored
       return bounded.call(call);
     } catch (Exception e) {
       throw refusalIn(e)
-          .orElseGet(
-              () ->
-                  new RunbookException(
-                      RunbookError.TEMPORAL_UNREACHABLE,
-                      Text.of("standing.unreachable", CauseText.of(e)),
-                      e));
+          .orElseGet(() ->
+              new RunbookException(
+                  RunbookError.TEMPORAL_UNREACHABLE,
+                  Text.of("standing.unreachable", CauseText.of(e)),
+                  e));
     }
   }
 

@@ -227,9 +227,8 @@ final class HistoryProtectionTest {
     try (Stream<Path> files = Files.walk(folder)) {
       assertThat(files.filter(Files::isRegularFile))
           .singleElement()
-          .satisfies(
-              file ->
-                  assertThat(file).content(StandardCharsets.ISO_8859_1).doesNotContain("customer"));
+          .satisfies(file ->
+              assertThat(file).content(StandardCharsets.ISO_8859_1).doesNotContain("customer"));
     }
   }
 }

@@ -165,21 +165,18 @@ final class LedIncidentTest {
     }
     Optional.ofNullable(System.getProperty("tasuki.incident-histories"))
         .map(folder -> new Histories(Path.of(folder)))
-        .ifPresent(
-            kept -> {
-              kept.write(
-                  "opening.version-" + IncidentOrigin.VERSION,
-                  temporal
-                      .getWorkflowClient()
-                      .fetchHistory(IncidentWorkflow.idOf(id), all.getFirst()));
-              kept.write(
-                  "prevention.version-" + IncidentOrigin.VERSION,
-                  temporal.getWorkflowClient().fetchHistory(IncidentWorkflow.idOf(id)));
-              var _ = open(CHIE, IncidentSeverity.SEV4, "@csirt", "secret");
-              kept.write(
-                  "register.version-" + IncidentOrigin.VERSION,
-                  temporal.getWorkflowClient().fetchHistory(IncidentRegister.ID));
-            });
+        .ifPresent(kept -> {
+          kept.write(
+              "opening.version-" + IncidentOrigin.VERSION,
+              temporal.getWorkflowClient().fetchHistory(IncidentWorkflow.idOf(id), all.getFirst()));
+          kept.write(
+              "prevention.version-" + IncidentOrigin.VERSION,
+              temporal.getWorkflowClient().fetchHistory(IncidentWorkflow.idOf(id)));
+          var _ = open(CHIE, IncidentSeverity.SEV4, "@csirt", "secret");
+          kept.write(
+              "register.version-" + IncidentOrigin.VERSION,
+              temporal.getWorkflowClient().fetchHistory(IncidentRegister.ID));
+        });
     temporal.sleep(IncidentMachine.KEPT);
     assertThat(incidents.describe(IncidentWorkflow.idOf(id)).filter(IncidentClient::isOpen))
         .isEmpty();

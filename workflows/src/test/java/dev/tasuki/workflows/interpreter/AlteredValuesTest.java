@@ -74,11 +74,10 @@ final class AlteredValuesTest {
     assertThat(world.view().open().approvals()).isEmpty();
     assertThat(world.view().open().held())
         .singleElement()
-        .satisfies(
-            held -> {
-              assertThat(held.code()).isEqualTo(RunbookError.VALUE_ALTERED.id());
-              assertThat(held.why()).contains("in stdout of the step", "$TASUKI_OUTPUT");
-            });
+        .satisfies(held -> {
+          assertThat(held.code()).isEqualTo(RunbookError.VALUE_ALTERED.id());
+          assertThat(held.why()).contains("in stdout of the step", "$TASUKI_OUTPUT");
+        });
     assertThat(world.made).noneMatch(call -> call.kind() == CallKind.CHANGE);
   }
 

@@ -79,11 +79,10 @@ final class EscalationTest {
     assertThat(question(world).digest()).isEqualTo(digest);
     assertThat(asked(world, ActivityNames.PAGE, PageRequest.class))
         .singleElement()
-        .satisfies(
-            page -> {
-              assertThat(page.groups()).containsExactly("@chiefs");
-              assertThat(page.summary()).contains("Nobody answers: Replace it?", "prod-a");
-            });
+        .satisfies(page -> {
+          assertThat(page.groups()).containsExactly("@chiefs");
+          assertThat(page.summary()).contains("Nobody answers: Replace it?", "prod-a");
+        });
     world.approve(CHIEF).hasRan("drain").ended(RunState.DONE);
   }
 
@@ -127,12 +126,11 @@ final class EscalationTest {
         .containsExactly(List.of("@chiefs"));
     assertThat(asked(world, ActivityNames.REVIEW, BrokenGate.class))
         .singleElement()
-        .satisfies(
-            gate -> {
-              assertThat(gate.person()).isEqualTo(requester.name());
-              assertThat(gate.reason()).isEqualTo("fire");
-              assertThat(gate.review()).isEqualTo("@chiefs");
-            });
+        .satisfies(gate -> {
+          assertThat(gate.person()).isEqualTo(requester.name());
+          assertThat(gate.reason()).isEqualTo("fire");
+          assertThat(gate.review()).isEqualTo("@chiefs");
+        });
     assertThat(world.view().progress().notes())
         .anyMatch(note -> note.contains("Break-glass at drain"));
   }

@@ -254,10 +254,8 @@ final class FleetTest {
 
     assertThat(offered.previews())
         .extracting(WayPreview::says)
-        .anyMatch(
-            it ->
-                it.endsWith(
-                    "On 2 of them the failed change has already run, and runs again: h0, h2."));
+        .anyMatch(it ->
+            it.endsWith("On 2 of them the failed change has already run, and runs again: h0, h2."));
     world.send(world.order(WayOn.RETRY_FAILED, offered.path(), false)).ended(RunState.DONE);
     assertThat(world.ran()).hasSize(8).endsWith("each.0/s", "each.2/s");
   }

@@ -260,12 +260,11 @@ class HeldByRespondersTest {
     known.keySet().removeAll(proof.deferred().keySet());
     assertThat(proof.aside()).isTrue();
     assertThat(GateStep.askedAs(call.step()))
-        .anyMatch(
-            path ->
-                Seen.covers(
-                    proof,
-                    new GateStep(
-                        path, action, call.target(), known, proof.deferred(), new TreeMap<>())));
+        .anyMatch(path ->
+            Seen.covers(
+                proof,
+                new GateStep(
+                    path, action, call.target(), known, proof.deferred(), new TreeMap<>())));
   }
 
   @Test

@@ -265,10 +265,9 @@ final class LostAttemptTest {
             .pass(SETTLE);
 
     assertThat(List.of(unsafe, probed))
-        .allSatisfy(
-            world ->
-                assertThat(world.view().open().held().getFirst().why())
-                    .contains("503 the queue is full")
-                    .doesNotContain("was lost"));
+        .allSatisfy(world ->
+            assertThat(world.view().open().held().getFirst().why())
+                .contains("503 the queue is full")
+                .doesNotContain("was lost"));
   }
 }

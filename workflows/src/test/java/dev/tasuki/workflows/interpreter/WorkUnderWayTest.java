@@ -69,11 +69,10 @@ final class WorkUnderWayTest {
     RunView view = Json.read(Json.write(world.approve(World.HANAKO).view()), RunView.class);
 
     assertThat(List.of(terminal(view), RunMarkdown.of(view)))
-        .allSatisfy(
-            text ->
-                assertThat(text)
-                    .containsPattern("Stop the app.*running.*can be undone.*approved by hanako")
-                    .doesNotContain("nothing"));
+        .allSatisfy(text ->
+            assertThat(text)
+                .containsPattern("Stop the app.*running.*can be undone.*approved by hanako")
+                .doesNotContain("nothing"));
     // Old histories have no announcement for it.
     assertThat(view.worthAnnouncing().unchanged()).isTrue();
   }

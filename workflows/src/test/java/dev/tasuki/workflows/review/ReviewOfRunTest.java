@@ -90,11 +90,10 @@ final class ReviewOfRunTest {
     temporal.sleep(Duration.ofHours(2));
     assertThat(paged)
         .singleElement()
-        .satisfies(
-            page -> {
-              assertThat(page.summary()).startsWith("Not reviewed yet");
-              assertThat(page.groups()).containsExactly("@chiefs", "@bosses");
-            });
+        .satisfies(page -> {
+          assertThat(page.summary()).startsWith("Not reviewed yet");
+          assertThat(page.groups()).containsExactly("@chiefs", "@bosses");
+        });
   }
 
   @Test

@@ -36,11 +36,10 @@ final class AnnouncementsTest extends OnTestServer {
 
     assertThat(handlers.announced)
         .singleElement()
-        .satisfies(
-            last -> {
-              assertThat(last.view().state()).isEqualTo(RunState.DONE);
-              assertThat(last.complete()).contains(false);
-            });
+        .satisfies(last -> {
+          assertThat(last.view().state()).isEqualTo(RunState.DONE);
+          assertThat(last.complete()).contains(false);
+        });
     replays(ID);
   }
 

@@ -60,9 +60,8 @@ final class IncidentUpdatesTest extends OnTestServer {
             .getEvents()
             .stream()
             .filter(event -> event.hasWorkflowExecutionSignaledEventAttributes())
-            .map(
-                event ->
-                    event.getWorkflowExecutionSignaledEventAttributes().getInput().getPayloads(0))
+            .map(event ->
+                event.getWorkflowExecutionSignaledEventAttributes().getInput().getPayloads(0))
             .map(value -> Json.read(value.getData().toStringUtf8(), IncidentRun.class))
             .toList();
     assertThat(told)

@@ -103,10 +103,9 @@ final class NewerRulesTest extends OnTestServer {
     while (true) {
       Optional<HistoryEvent> failed =
           temporal.getWorkflowClient().fetchHistory(ID).getEvents().stream()
-              .filter(
-                  event ->
-                      event.hasWorkflowTaskFailedEventAttributes()
-                          || event.hasWorkflowExecutionFailedEventAttributes())
+              .filter(event ->
+                  event.hasWorkflowTaskFailedEventAttributes()
+                      || event.hasWorkflowExecutionFailedEventAttributes())
               .findFirst();
       if (failed.isPresent()) {
         return failed.get();

@@ -219,9 +219,8 @@ final class ProvenRunsTest extends OnTestServer {
         history().getEvents().stream()
             .filter(
                 event -> !kind.equals("empty") && event.hasActivityTaskCompletedEventAttributes())
-            .forEach(
-                event ->
-                    answer.setResult(event.getActivityTaskCompletedEventAttributes().getResult()));
+            .forEach(event ->
+                answer.setResult(event.getActivityTaskCompletedEventAttributes().getResult()));
         var _ =
             temporal
                 .getWorkflowServiceStubs()

@@ -152,12 +152,11 @@ final class ReadsTogetherTest extends OnTestServer {
             held -> !held.open().held().isEmpty());
     assertThat(view.open().held())
         .singleElement()
-        .satisfies(
-            held -> {
-              assertThat(held.path()).isEqualTo("d");
-              assertThat(held.code()).isEqualTo(RunbookError.TARGET_NOT_FOUND.id());
-              assertThat(held.why()).contains("it said so");
-            });
+        .satisfies(held -> {
+          assertThat(held.path()).isEqualTo("d");
+          assertThat(held.code()).isEqualTo(RunbookError.TARGET_NOT_FOUND.id());
+          assertThat(held.why()).contains("it said so");
+        });
     assertThat(view.steps())
         .extracting(step -> step.state().word())
         .containsExactly("done", "failed", "done", "held", "pending");

@@ -98,10 +98,9 @@ final class RunJournalTest extends OnTestServer {
 
     assertThat(run.getResult(RunOutcome.class).message()).startsWith("Needs attention");
     assertThat(temporal.getWorkflowClient().fetchHistory(ID).getEvents())
-        .filteredOn(
-            event ->
-                event.hasSignalExternalWorkflowExecutionInitiatedEventAttributes()
-                    || event.getMarkerRecordedEventAttributes().toString().contains("forgotten"))
+        .filteredOn(event ->
+            event.hasSignalExternalWorkflowExecutionInitiatedEventAttributes()
+                || event.getMarkerRecordedEventAttributes().toString().contains("forgotten"))
         .extracting(HistoryEvent::getEventType)
         .containsExactly(
             EventType.EVENT_TYPE_MARKER_RECORDED,

@@ -92,17 +92,15 @@ final class RunReplayTest {
   void anExecutionThatNoWorkerBeganKnowsWhatTheOneBeforeItDid() {
     WorkflowExecutionHistory continuing =
         STORED.names().stream()
-            .filter(
-                name ->
-                    name.startsWith("ContinuedRunTest.aLongRun") && name.endsWith(".first-release"))
+            .filter(name ->
+                name.startsWith("ContinuedRunTest.aLongRun") && name.endsWith(".first-release"))
             .map(STORED::read)
-            .filter(
-                it ->
-                    !it.getEvents()
-                        .getFirst()
-                        .getWorkflowExecutionStartedEventAttributes()
-                        .getContinuedExecutionRunId()
-                        .isEmpty())
+            .filter(it ->
+                !it.getEvents()
+                    .getFirst()
+                    .getWorkflowExecutionStartedEventAttributes()
+                    .getContinuedExecutionRunId()
+                    .isEmpty())
             .findFirst()
             .orElseThrow();
     assertThat(endedAfter(continuing, 2, TERMINATED).changes())

@@ -56,15 +56,13 @@ final class StoredHistoriesTest {
     String typed =
         PAYLOAD
             .matcher(approved.toJson(false))
-            .replaceAll(
-                data -> {
-                  String text = new String(Base64.getDecoder().decode(data.group(1)), UTF_8);
-                  String other =
-                      text.replace("\"confirmation\":\"\"", "\"confirmation\":\"typed\"");
-                  return "\"data\":\""
-                      + Base64.getEncoder().encodeToString(other.getBytes(UTF_8))
-                      + "\"";
-                });
+            .replaceAll(data -> {
+              String text = new String(Base64.getDecoder().decode(data.group(1)), UTF_8);
+              String other = text.replace("\"confirmation\":\"\"", "\"confirmation\":\"typed\"");
+              return "\"data\":\""
+                  + Base64.getEncoder().encodeToString(other.getBytes(UTF_8))
+                  + "\"";
+            });
     assertThat(typed).isNotEqualTo(PAYLOAD.matcher(approved.toJson(false)).replaceAll("$0"));
     OnTestServer.replay(
         WorkflowExecutionHistory.fromJson(typed, approved.getWorkflowExecution().getWorkflowId()));

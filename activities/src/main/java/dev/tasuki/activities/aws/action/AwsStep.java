@@ -100,12 +100,11 @@ public final class AwsStep {
 
   /** The same for a change without a dry run, which IAM's simulator is asked about for this ARN. */
   public AwsCall plan(AwsCall change, Supplier<String> resource) {
-    planned.add(
-        () ->
-            aws.rehearse(attempt, change)
-                || aws.changeRole(attempt)
-                    .filter(role -> simulate(role, change, resource.get()))
-                    .isPresent());
+    planned.add(() ->
+        aws.rehearse(attempt, change)
+            || aws.changeRole(attempt)
+                .filter(role -> simulate(role, change, resource.get()))
+                .isPresent());
     return change;
   }
 
@@ -273,11 +272,10 @@ public final class AwsStep {
   public <T> T await(String what, Duration within, Supplier<Optional<T>> look) {
     say(Text.of("aws.waiting", what));
     return poll(within, look)
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.STEP_LATE,
-                    Text.of("aws.unfinished", what, DurationText.write(within))));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.STEP_LATE,
+                Text.of("aws.unfinished", what, DurationText.write(within))));
   }
 
   /** The first structure at a path; {@code TARGET_NOT_FOUND} if there is none. */

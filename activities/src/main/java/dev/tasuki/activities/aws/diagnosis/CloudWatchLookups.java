@@ -81,16 +81,15 @@ final class CloudWatchLookups {
         new RecentMetrics(
             reads, rows.getFirst().source(), rows.stream().map(metric).toList(), now, HISTORY);
     return rows.stream()
-        .flatMap(
-            row ->
-                Series.of(
-                    row,
-                    "",
-                    resource.id(),
-                    row.series().selector().name(),
-                    60,
-                    read.all(metric.apply(row)))
-                    .stream())
+        .flatMap(row ->
+            Series.of(
+                row,
+                "",
+                resource.id(),
+                row.series().selector().name(),
+                60,
+                read.all(metric.apply(row)))
+                .stream())
         .toList();
   }
 

@@ -32,10 +32,8 @@ record DatabaseStorage(DatabaseInstance db, DiagnoseDatabase.Input asked) {
   /** GiB that the last hour used up; absent if it used none. */
   private Optional<Double> hourly() {
     return free()
-        .flatMap(
-            now ->
-                db.before(FREE, Duration.ofHours(1))
-                    .map(bytes -> bytes / DatabaseInstance.GIB - now))
+        .flatMap(now ->
+            db.before(FREE, Duration.ofHours(1)).map(bytes -> bytes / DatabaseInstance.GIB - now))
         .filter(used -> used > 0);
   }
 
@@ -55,30 +53,27 @@ record DatabaseStorage(DatabaseInstance db, DiagnoseDatabase.Input asked) {
                 free -> Text.of("aws-causes.storage", db.name(), RecentMetrics.shown(free), size()))
             .orElseGet(() -> Text.of("aws-causes.storage-full", db.name(), size())));
     hourly()
-        .ifPresent(
-            used ->
-                parts.add(
-                    Text.of(
-                        "aws-causes.storage-rate",
-                        RecentMetrics.shown(used),
-                        RecentMetrics.shown(free().orElseThrow() / used))));
+        .ifPresent(used ->
+            parts.add(
+                Text.of(
+                    "aws-causes.storage-rate",
+                    RecentMetrics.shown(used),
+                    RecentMetrics.shown(free().orElseThrow() / used))));
     LOGS.stream()
-        .flatMap(
-            log ->
-                db
-                    .now(log)
-                    .map(bytes -> bytes / DatabaseInstance.GIB)
-                    .filter(held -> held > size() * 0.1)
-                    .map(
-                        held ->
-                            Text.of(
-                                "aws-causes.storage-logs",
-                                log,
-                                RecentMetrics.shown(held),
-                                db.advice(
-                                    Text.of("aws-causes.slots-postgresql"),
-                                    Text.of("aws-causes.binlog-mysql"))))
-                    .stream())
+        .flatMap(log ->
+            db
+                .now(log)
+                .map(bytes -> bytes / DatabaseInstance.GIB)
+                .filter(held -> held > size() * 0.1)
+                .map(held ->
+                    Text.of(
+                        "aws-causes.storage-logs",
+                        log,
+                        RecentMetrics.shown(held),
+                        db.advice(
+                            Text.of("aws-causes.slots-postgresql"),
+                            Text.of("aws-causes.binlog-mysql"))))
+                .stream())
         .findFirst()
         .ifPresent(parts::add);
     return parts;

@@ -194,12 +194,11 @@ public record DiagnoseDatabaseHandler(AwsCalls aws, InstantSource clock)
     return key.items("dimensions").stream()
         .flatMap(dimensions -> Stream.ofNullable(dimensions.fields().get(dimension)))
         .findFirst()
-        .map(
-            name ->
-                Text.of(
-                    "aws-causes.top",
-                    ShortText.of(Masks.over(name.toString()), 120),
-                    RecentMetrics.shown(sessions)));
+        .map(name ->
+            Text.of(
+                "aws-causes.top",
+                ShortText.of(Masks.over(name.toString()), 120),
+                RecentMetrics.shown(sessions)));
   }
 
   private static Text events(DatabaseInstance db, OptionalReads reads) {
@@ -222,12 +221,11 @@ public record DiagnoseDatabaseHandler(AwsCalls aws, InstantSource clock)
                 Comparator.comparing((AwsAnswer event) -> Instant.parse(event.text("date")))
                     .reversed())
             .limit(2)
-            .map(
-                event ->
-                    Text.join(
-                        " ",
-                        Instant.parse(event.text("date")).truncatedTo(ChronoUnit.SECONDS),
-                        ShortText.of(event.text("message"), 160)))
+            .map(event ->
+                Text.join(
+                    " ",
+                    Instant.parse(event.text("date")).truncatedTo(ChronoUnit.SECONDS),
+                    ShortText.of(event.text("message"), 160)))
             .toList();
     return latest.isEmpty() ? Text.EMPTY : Text.of("aws-causes.events", Text.join("; ", latest));
   }

@@ -92,13 +92,12 @@ public record DiagnoseLoadBalancerHandler(AwsCalls aws, InstantSource clock)
         FindingDetails.of(
             traffic.map(one -> one.harm(name, input.normal())).orElse(Text.EMPTY),
             found.stream()
-                .map(
-                    one ->
-                        FindingDetails.Cause.of(
-                            one.group().map(TargetGroup::name).orElse(name),
-                            one.seen(),
-                            List.of(counted, pods),
-                            one.advice()))
+                .map(one ->
+                    FindingDetails.Cause.of(
+                        one.group().map(TargetGroup::name).orElse(name),
+                        one.seen(),
+                        List.of(counted, pods),
+                        one.advice()))
                 .toList(),
             List.of(),
             List.of(),
@@ -127,10 +126,9 @@ public record DiagnoseLoadBalancerHandler(AwsCalls aws, InstantSource clock)
             .with("loadBalancerArn", balancer.text("loadBalancerArn"));
     List<AwsAnswer> all =
         aws.readAll(attempt, list, 3_000).items("targetGroups").stream()
-            .filter(
-                one ->
-                    input.targetGroup().isEmpty()
-                        || one.text("targetGroupName").equals(name(input.targetGroup())))
+            .filter(one ->
+                input.targetGroup().isEmpty()
+                    || one.text("targetGroupName").equals(name(input.targetGroup())))
             .toList();
     if (all.isEmpty()) {
       if (!input.targetGroup().isEmpty()) {

@@ -146,18 +146,15 @@ record TargetGroup(
     boolean spare =
         anomalous().size() * 3 <= in("healthy").size() && anomalous().size() <= MOST_OUTLIERS;
     boolean own =
-        tags.filter(
-                all ->
-                    all.keySet().stream()
-                        .noneMatch(key -> key.matches(".*(k8s\\.aws|kubernetes\\.io|eks)[/:.].*")))
+        tags.filter(all ->
+                all.keySet().stream()
+                    .noneMatch(key -> key.matches(".*(k8s\\.aws|kubernetes\\.io|eks)[/:.].*")))
             .isPresent();
     // A target outside the VPC could not be registered again without its zone.
     return spare && own && !zones(anomalous()).contains("all")
         ? anomalous().stream()
-            .map(
-                one ->
-                    new DiagnoseLoadBalancer.Target(
-                        one.text("target.id"), one.number("target.port")))
+            .map(one ->
+                new DiagnoseLoadBalancer.Target(one.text("target.id"), one.number("target.port")))
             .toList()
         : List.of();
   }
@@ -168,21 +165,18 @@ record TargetGroup(
     String cluster =
         all.getOrDefault("elbv2.k8s.aws/cluster", all.getOrDefault("eks:eks-cluster-name", "?"));
     return all.entrySet().stream()
-        .filter(
-            tag ->
-                tag.getKey()
-                    .matches("(ingress|service)\\.(k8s\\.aws|eks\\.amazonaws\\.com)/resource"))
+        .filter(tag ->
+            tag.getKey().matches("(ingress|service)\\.(k8s\\.aws|eks\\.amazonaws\\.com)/resource"))
         .map(tag -> RESOURCE.matcher(tag.getValue()))
         .filter(Matcher::matches)
         .findFirst()
-        .map(
-            parts ->
-                Text.of(
-                    "aws-causes.pods",
-                    name(),
-                    parts.group(),
-                    ShortText.of(cluster, 100),
-                    parts.group(1)))
+        .map(parts ->
+            Text.of(
+                "aws-causes.pods",
+                name(),
+                parts.group(),
+                ShortText.of(cluster, 100),
+                parts.group(1)))
         .orElse(Text.EMPTY);
   }
 

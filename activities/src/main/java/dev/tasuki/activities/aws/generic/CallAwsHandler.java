@@ -89,12 +89,11 @@ public final class CallAwsHandler implements PreparingHandler<Input, Object> {
                 .toList();
     return Prepared.inSteps(facts, effects, () -> change(call, row, attempt))
         .afterLoss(afterLoss(facts, row, reads, attempt))
-        .rehearsedWherePossible(
-            () ->
-                aws.rehearse(
-                    attempt,
-                    ShapedValues.withSecrets(
-                        call, reference -> secrets.placeholder(reference, attempt))));
+        .rehearsedWherePossible(() ->
+            aws.rehearse(
+                attempt,
+                ShapedValues.withSecrets(
+                    call, reference -> secrets.placeholder(reference, attempt))));
   }
 
   /**
@@ -109,13 +108,12 @@ public final class CallAwsHandler implements PreparingHandler<Input, Object> {
           .call()
           .approvedFacts()
           .orElseGet(TreeMap::new)
-          .forEach(
-              (name, approved) -> {
-                judged.replace(name, ReviewedRow.FactsRead.ABSENT, approved);
-                row.facts()
-                    .flatMap(read -> reads.after(read, name))
-                    .ifPresent(own -> judged.replace(name, own, approved));
-              });
+          .forEach((name, approved) -> {
+            judged.replace(name, ReviewedRow.FactsRead.ABSENT, approved);
+            row.facts()
+                .flatMap(read -> reads.after(read, name))
+                .ifPresent(own -> judged.replace(name, own, approved));
+          });
     }
     return judged;
   }
@@ -232,9 +230,8 @@ public final class CallAwsHandler implements PreparingHandler<Input, Object> {
         .filter(service -> service.findOperation(input.operation()).isPresent())
         .map(service -> service.row(input.operation()))
         .filter(row -> row.refused().isEmpty())
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.INPUT_INVALID, Text.of("aws.not-callable", call(input))));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.INPUT_INVALID, Text.of("aws.not-callable", call(input))));
   }
 }

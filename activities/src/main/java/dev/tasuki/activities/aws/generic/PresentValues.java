@@ -60,12 +60,11 @@ final class PresentValues {
     AwsAnswers.show(call.service(), read.operation(), answer);
     String naming = Json.write(read.with());
     call.params()
-        .forEach(
-            (name, value) -> {
-              if (!naming.contains("params." + name + "}")) {
-                field(answer, name).ifPresent(now -> compare(name, now, tree(value)));
-              }
-            });
+        .forEach((name, value) -> {
+          if (!naming.contains("params." + name + "}")) {
+            field(answer, name).ifPresent(now -> compare(name, now, tree(value)));
+          }
+        });
   }
 
   /**
@@ -87,22 +86,20 @@ final class PresentValues {
 
   /** Compares the values that have different names in AWS's response and in the request. */
   private void ofFacts(ReviewedRow.FactsRead read, Map<String, Object> facts, RowReads reads) {
-    facts.forEach(
-        (name, now) -> {
-          if (read.after().getOrDefault(name, "").contains("params.")) {
-            reads.after(read, name).ifPresent(then -> compare(name, tree(now), tree(then)));
-          }
-        });
+    facts.forEach((name, now) -> {
+      if (read.after().getOrDefault(name, "").contains("params.")) {
+        reads.after(read, name).ifPresent(then -> compare(name, tree(now), tree(then)));
+      }
+    });
   }
 
   private void compare(String path, JsonNode now, JsonNode then) {
     if (now.isObject() && then.isObject()) {
-      then.forEachEntry(
-          (name, value) -> {
-            if (now.has(name)) {
-              compare(path + "." + name, now.get(name), value);
-            }
-          });
+      then.forEachEntry((name, value) -> {
+        if (now.has(name)) {
+          compare(path + "." + name, now.get(name), value);
+        }
+      });
     } else if (!same(now, then)) {
       lines.put(path, Text.of("aws.present", ShortText.of(path, LONGEST), shown(now), shown(then)));
     }

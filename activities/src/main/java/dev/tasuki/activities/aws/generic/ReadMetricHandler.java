@@ -62,10 +62,9 @@ public final class ReadMetricHandler implements ReadingHandler<Input, Output> {
     }
     List<MetricPoint> points =
         IntStream.range(0, times.size())
-            .mapToObj(
-                i ->
-                    new MetricPoint(
-                        Instant.parse(times.get(i)), ((Number) values.get(i)).doubleValue()))
+            .mapToObj(i ->
+                new MetricPoint(
+                    Instant.parse(times.get(i)), ((Number) values.get(i)).doubleValue()))
             .sorted(Comparator.comparing(MetricPoint::at))
             .toList();
     if (points.isEmpty()) {

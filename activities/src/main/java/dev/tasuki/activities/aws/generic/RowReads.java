@@ -57,14 +57,13 @@ final class RowReads {
     SortedMap<String, Object> facts = new TreeMap<>();
     wanted
         .values()
-        .forEach(
-            (name, expression) ->
-                facts.put(
-                    name,
-                    seen.absent()
-                        ? FactsRead.ABSENT
-                        : Values.toJson(
-                            Expressions.evaluate(new Expression(expression), seen.bindings()))));
+        .forEach((name, expression) ->
+            facts.put(
+                name,
+                seen.absent()
+                    ? FactsRead.ABSENT
+                    : Values.toJson(
+                        Expressions.evaluate(new Expression(expression), seen.bindings()))));
     return facts;
   }
 
@@ -72,9 +71,8 @@ final class RowReads {
   Optional<Object> after(FactsRead facts, String name) {
     try {
       return Optional.ofNullable(facts.after().get(name))
-          .map(
-              expression ->
-                  Values.toJson(Expressions.evaluate(new Expression(expression), params)));
+          .map(expression ->
+              Values.toJson(Expressions.evaluate(new Expression(expression), params)));
     } catch (RunbookException e) {
       if (Expressions.lacksKey(e)) {
         return Optional.empty();

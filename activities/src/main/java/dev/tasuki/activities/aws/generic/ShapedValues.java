@@ -49,17 +49,16 @@ final class ShapedValues {
 
   private SortedMap<String, Object> structure(String shape, Map<?, ?> fields) {
     SortedMap<String, Object> rewritten = new TreeMap<>();
-    fields.forEach(
-        (name, value) -> {
-          Member member = service.shape(shape).member(name.toString()).orElse(null);
-          if (member == null) {
-            rewritten.put(name.toString(), value);
-          } else if (member.secret()) {
-            rewritten.put(name(member), ofSecret.apply(value));
-          } else {
-            rewritten.put(name(member), value(member.shape(), value));
-          }
-        });
+    fields.forEach((name, value) -> {
+      Member member = service.shape(shape).member(name.toString()).orElse(null);
+      if (member == null) {
+        rewritten.put(name.toString(), value);
+      } else if (member.secret()) {
+        rewritten.put(name(member), ofSecret.apply(value));
+      } else {
+        rewritten.put(name(member), value(member.shape(), value));
+      }
+    });
     for (Member member : service.shape(shape).members()) {
       if (forWaiter && service.shape(member.shape()).type() == AwsShape.Type.LIST) {
         rewritten.putIfAbsent(name(member), List.of());

@@ -35,10 +35,9 @@ final class WaiterPoll {
         ShapedValues.operation(call).waiters().stream()
             .filter(known -> known.name().equals(name))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new RunbookException(
-                        RunbookError.INPUT_INVALID, Text.of("waiter.unknown", call, name)));
+            .orElseThrow(() ->
+                new RunbookException(
+                    RunbookError.INPUT_INVALID, Text.of("waiter.unknown", call, name)));
   }
 
   /**

@@ -50,13 +50,11 @@ final class NamedTargets {
     names =
         RequestText.in(params).stream()
             .filter(text -> !text.isTag() || text.field().equals("resourceid"))
-            .filter(
-                text ->
-                    identifies(text)
-                        || NAMING.matcher(text.field()).matches()
-                        || (call.service().equals("s3")
-                            && text.field().matches("(destination)?key"))
-                        || (required.contains(text.toString()) && text.value().matches("[^\\s{]+")))
+            .filter(text ->
+                identifies(text)
+                    || NAMING.matcher(text.field()).matches()
+                    || (call.service().equals("s3") && text.field().matches("(destination)?key"))
+                    || (required.contains(text.toString()) && text.value().matches("[^\\s{]+")))
             .toList();
   }
 

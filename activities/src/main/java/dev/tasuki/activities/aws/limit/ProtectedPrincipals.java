@@ -81,13 +81,12 @@ final class ProtectedPrincipals {
 
   private void members(List<String> groups, LimitLookups lookups) {
     refuseAny("group", groups);
-    groups.forEach(
-        group ->
-            refuseAny(
-                "user",
-                lookups
-                    .read(AwsCall.of("iam", "GetGroup", Map.of("groupName", group)))
-                    .texts("users.userName")));
+    groups.forEach(group ->
+        refuseAny(
+            "user",
+            lookups
+                .read(AwsCall.of("iam", "GetGroup", Map.of("groupName", group)))
+                .texts("users.userName")));
   }
 
   private void refuseAny(String kind, List<String> names) {

@@ -63,13 +63,12 @@ final class ProtectedTags {
       case "s3" ->
           named
               .buckets()
-              .forEach(
-                  bucket ->
-                      refuseIfTagged(
-                          bucket,
-                          lookups
-                              .read(AwsCall.of("s3", "GetBucketTagging", Map.of("bucket", bucket)))
-                              .items("tagSet")));
+              .forEach(bucket ->
+                  refuseIfTagged(
+                      bucket,
+                      lookups
+                          .read(AwsCall.of("s3", "GetBucketTagging", Map.of("bucket", bucket)))
+                          .items("tagSet")));
       default -> anyResource(names);
     }
   }
@@ -108,33 +107,30 @@ final class ProtectedTags {
                       Map.of("instanceIds", named.in("instanceid"))))
               .texts("autoScalingInstances.autoScalingGroupName"));
     }
-    groups.forEach(
-        group ->
-            described(
-                "autoscaling",
-                "auto-scaling-group",
-                List.of(group.replaceFirst("^arn:.*:autoScalingGroupName/", ""))));
+    groups.forEach(group ->
+        described(
+            "autoscaling",
+            "auto-scaling-group",
+            List.of(group.replaceFirst("^arn:.*:autoScalingGroupName/", ""))));
   }
 
   private void principals(List<String> names) {
     named
         .in("rolename")
-        .forEach(
-            role ->
-                refuseIfTagged(
-                    role,
-                    lookups
-                        .read(AwsCall.of("iam", "ListRoleTags", Map.of("roleName", role)))
-                        .items("tags")));
+        .forEach(role ->
+            refuseIfTagged(
+                role,
+                lookups
+                    .read(AwsCall.of("iam", "ListRoleTags", Map.of("roleName", role)))
+                    .items("tags")));
     named
         .in("username")
-        .forEach(
-            user ->
-                refuseIfTagged(
-                    user,
-                    lookups
-                        .read(AwsCall.of("iam", "ListUserTags", Map.of("userName", user)))
-                        .items("tags")));
+        .forEach(user ->
+            refuseIfTagged(
+                user,
+                lookups
+                    .read(AwsCall.of("iam", "ListUserTags", Map.of("userName", user)))
+                    .items("tags")));
     if (named.in("rolename").isEmpty() && named.in("username").isEmpty()) {
       anyResource(names);
     }
@@ -192,17 +188,15 @@ final class ProtectedTags {
     account
         .limits()
         .protectedTags()
-        .forEach(
-            (key, value) -> {
-              if (tags.stream()
-                  .anyMatch(
-                      tag ->
-                          key.equalsIgnoreCase(tag.text("key"))
-                              && Wildcards.fits(value, tag.text("value")))) {
-                throw new RunbookException(
-                    RunbookError.TARGET_UNTOUCHABLE,
-                    Text.of("limit.tagged", change, resource, key, account.name()));
-              }
-            });
+        .forEach((key, value) -> {
+          if (tags.stream()
+              .anyMatch(tag ->
+                  key.equalsIgnoreCase(tag.text("key"))
+                      && Wildcards.fits(value, tag.text("value")))) {
+            throw new RunbookException(
+                RunbookError.TARGET_UNTOUCHABLE,
+                Text.of("limit.tagged", change, resource, key, account.name()));
+          }
+        });
   }
 }

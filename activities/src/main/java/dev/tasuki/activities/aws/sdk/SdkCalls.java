@@ -38,12 +38,11 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 public final class SdkCalls implements AwsCalls, AutoCloseable {
   /** Rejects every call; used when no account is configured. */
   public static final AwsCalls NONE =
-      new SdkCalls(
-          (attempt, _, _, _) -> {
-            throw new RunbookException(
-                RunbookError.TARGET_UNCONFIGURED,
-                Text.of("account.unknown", attempt.call().target().account()));
-          });
+      new SdkCalls((attempt, _, _, _) -> {
+        throw new RunbookException(
+            RunbookError.TARGET_UNCONFIGURED,
+            Text.of("account.unknown", attempt.call().target().account()));
+      });
 
   private static final int READ_TRIES = 3;
   private static final String DRY_RUN = "dryRun";

@@ -102,14 +102,13 @@ final class SdkClients implements AutoCloseable {
     if (operation.streams()) {
       ResponseBytes<?> download =
           (ResponseBytes<?>)
-              sending.call(
-                  () ->
-                      invoke(
-                          type,
-                          operation.sdkMethod() + "AsBytes",
-                          ResponseBytes.class,
-                          client,
-                          request.build()));
+              sending.call(() ->
+                  invoke(
+                      type,
+                      operation.sdkMethod() + "AsBytes",
+                      ResponseBytes.class,
+                      client,
+                      request.build()));
       response = (AwsResponse) download.response();
       fields.put("body", Base64.getEncoder().encodeToString(download.asByteArrayUnsafe()));
     } else {

@@ -44,16 +44,15 @@ final class SdkValues {
    */
   void fill(SdkPojo builder, String shape, Map<?, ?> given, String path) {
     Map<String, SdkField<?>> fields = fields(builder);
-    given.forEach(
-        (name, value) -> {
-          String at = path + "." + name;
-          Member member = service.shape(shape).member(name.toString()).orElse(null);
-          SdkField<?> field = member == null ? null : field(fields, member);
-          if (member == null || field == null) {
-            throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("aws.no-parameter", at));
-          }
-          field.set(builder, toSdk(field, member.shape(), value, at));
-        });
+    given.forEach((name, value) -> {
+      String at = path + "." + name;
+      Member member = service.shape(shape).member(name.toString()).orElse(null);
+      SdkField<?> field = member == null ? null : field(fields, member);
+      if (member == null || field == null) {
+        throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("aws.no-parameter", at));
+      }
+      field.set(builder, toSdk(field, member.shape(), value, at));
+    });
   }
 
   private Object toSdk(SdkField<?> field, String shapeName, Object value, String path) {
@@ -76,11 +75,9 @@ final class SdkValues {
           SdkField<?> inner = field.getTrait(MapTrait.class).valueFieldInfo();
           Map<?, ?> entries = as(Map.class, value);
           Map<String, Object> typed = new TreeMap<>();
-          entries.forEach(
-              (key, item) ->
-                  typed.put(
-                      key.toString(),
-                      toSdk(inner, shape.element().shape(), item, path + "." + key)));
+          entries.forEach((key, item) ->
+              typed.put(
+                  key.toString(), toSdk(inner, shape.element().shape(), item, path + "." + key)));
           yield typed;
         }
         case STRING, TIMESTAMP, INTEGER, LONG, FLOAT, DOUBLE -> scalar(field, text(value));
@@ -170,10 +167,8 @@ final class SdkValues {
               items.stream().flatMap(item -> plain(item, element(shape)).stream()).toList());
       case Map<?, ?> entries -> {
         SortedMap<String, Object> map = new TreeMap<>();
-        entries.forEach(
-            (key, item) ->
-                plain(item, element(shape))
-                    .ifPresent(known -> map.put(String.valueOf(key), known)));
+        entries.forEach((key, item) ->
+            plain(item, element(shape)).ifPresent(known -> map.put(String.valueOf(key), known)));
         yield Optional.of(map);
       }
       case Document json when json.isMap() -> plain(json.asMap(), shape);

@@ -222,9 +222,8 @@ public record AlertRule(
         Unit.COUNT.shown(
             series.stream()
                 .mapToDouble(one -> PrometheusApi.number(one.at("/value")))
-                .reduce(
-                    (one, other) ->
-                        threshold.map(it -> it.worse(one, other)).orElse(Math.max(one, other)))
+                .reduce((one, other) ->
+                    threshold.map(it -> it.worse(one, other)).orElse(Math.max(one, other)))
                 .orElseThrow()),
         32);
   }

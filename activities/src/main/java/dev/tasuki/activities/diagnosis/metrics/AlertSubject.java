@@ -84,10 +84,9 @@ record AlertSubject(String namespace, List<String> objects) {
   boolean isNamedBy(Map<String, String> labels) {
     boolean destinationIsHere = namespaces(labels).stream().limit(1).allMatch(namespace::equals);
     return objects.stream()
-        .anyMatch(
-            object ->
-                names(labels, OF_THE_ORIGIN, object)
-                    || (destinationIsHere && names(labels, OF_THE_DESTINATION, object)));
+        .anyMatch(object ->
+            names(labels, OF_THE_ORIGIN, object)
+                || (destinationIsHere && names(labels, OF_THE_DESTINATION, object)));
   }
 
   private boolean hasName(Map<String, String> labels, String label) {

@@ -110,11 +110,9 @@ record DatadogSeries(SystemClient client) implements MetricSource {
     SortedMap<Long, Double> points = new TreeMap<>();
     series.list("/pointlist").stream()
         .filter(pair -> pair.has("/1"))
-        .forEach(
-            pair ->
-                points.put(
-                    pair.parsed("/0", Double::valueOf).longValue() / 1000,
-                    PrometheusApi.number(pair)));
+        .forEach(pair ->
+            points.put(
+                pair.parsed("/0", Double::valueOf).longValue() / 1000, PrometheusApi.number(pair)));
     return points;
   }
 }

@@ -68,19 +68,16 @@ record DiscoveredSeries(PrometheusApi api, MetricScope scope, Instant now) {
     for (MetricRow row : queues) {
       metrics.stream()
           .filter(metric -> metric.name().equals(row.needed().name()))
-          .forEach(
-              metric ->
-                  wanted.add(
-                      new Wanted(
-                          metric,
-                          new QueueSeries(api, targets, row, metric.matchers(), now)::read)));
+          .forEach(metric ->
+              wanted.add(
+                  new Wanted(
+                      metric, new QueueSeries(api, targets, row, metric.matchers(), now)::read)));
     }
     metrics.stream()
         .filter(metric -> OwnHistogram.timesWork(metric.name()))
         .sorted(Comparator.comparing(metric -> !OwnHistogram.timesRequests(metric.name())))
-        .forEach(
-            metric ->
-                wanted.add(new Wanted(metric, new OwnHistogram(api, targets, metric, now)::read)));
+        .forEach(metric ->
+            wanted.add(new Wanted(metric, new OwnHistogram(api, targets, metric, now)::read)));
     return wanted;
   }
 }

@@ -130,15 +130,13 @@ record OwnHistogram(
         sample.stream()
             .flatMap(one -> one.keySet().stream())
             .distinct()
-            .filter(
-                label ->
-                    label.matches("[A-Za-z]\\w{0,62}")
-                        && !HistogramLabels.isOfTheTarget(label)
-                        && !CredentialNames.suggestsCredential(label))
-            .filter(
-                label ->
-                    namesARoute(label, sample)
-                        || byObject.stream().anyMatch(own -> combinations(own, List.of(label)) > 1))
+            .filter(label ->
+                label.matches("[A-Za-z]\\w{0,62}")
+                    && !HistogramLabels.isOfTheTarget(label)
+                    && !CredentialNames.suggestsCredential(label))
+            .filter(label ->
+                namesARoute(label, sample)
+                    || byObject.stream().anyMatch(own -> combinations(own, List.of(label)) > 1))
             .sorted(
                 Comparator.comparing((String label) -> !HistogramLabels.namesTheWork(label))
                     .thenComparingLong(label -> combinations(sample, List.of(label)))
@@ -181,27 +179,24 @@ record OwnHistogram(
       SortedMap<Long, Double> points = PrometheusApi.points(answer);
       points.values().removeIf(value -> !Double.isFinite(value));
       partOf(answer.texts("/metric"), labels)
-          .ifPresent(
-              part ->
-                  points.forEach(
-                      (time, value) ->
-                          parts
-                              .computeIfAbsent(part, _ -> new TreeMap<>())
-                              .merge(time, value * scale, Double::sum)));
+          .ifPresent(part ->
+              points.forEach((time, value) ->
+                  parts
+                      .computeIfAbsent(part, _ -> new TreeMap<>())
+                      .merge(time, value * scale, Double::sum)));
     }
     return parts.entrySet().stream()
-        .map(
-            part ->
-                new Series(
-                    signal,
-                    name(),
-                    targets.scope().namespace(),
-                    part.getKey().object(),
-                    name(),
-                    window,
-                    List.copyOf(part.getValue().keySet()),
-                    part.getValue().values().stream().map(Series::rounded).toList(),
-                    part.getKey().labels()));
+        .map(part ->
+            new Series(
+                signal,
+                name(),
+                targets.scope().namespace(),
+                part.getKey().object(),
+                name(),
+                window,
+                List.copyOf(part.getValue().keySet()),
+                part.getValue().values().stream().map(Series::rounded).toList(),
+                part.getKey().labels()));
   }
 
   private Optional<Part> partOf(Map<String, String> answered, List<String> labels) {

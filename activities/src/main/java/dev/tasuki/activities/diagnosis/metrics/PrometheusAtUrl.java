@@ -74,16 +74,14 @@ final class PrometheusAtUrl {
     return said.argumentOf("http.away", 1)
         .map(cause -> Text.of("prometheus-url.away", cause))
         .or(() -> said.argumentOf("http.tls", 0).map(_ -> Text.of("prometheus-url.tls")))
-        .or(
-            () ->
-                said.argumentOf("http.denied", 1)
-                    .map(answer -> Text.of("prometheus-url.denied", TOKEN, answer)))
-        .or(
-            () ->
-                Stream.of("http.missing", "http.redirect", "http.unexpected")
-                    .flatMap(key -> said.argumentOf(key, 1).stream())
-                    .findFirst()
-                    .map(answer -> Text.of("prometheus-url.other", answer)))
+        .or(() ->
+            said.argumentOf("http.denied", 1)
+                .map(answer -> Text.of("prometheus-url.denied", TOKEN, answer)))
+        .or(() ->
+            Stream.of("http.missing", "http.redirect", "http.unexpected")
+                .flatMap(key -> said.argumentOf(key, 1).stream())
+                .findFirst()
+                .map(answer -> Text.of("prometheus-url.other", answer)))
         .orElse(said);
   }
 }

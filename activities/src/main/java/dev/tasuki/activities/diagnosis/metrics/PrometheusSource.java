@@ -114,9 +114,8 @@ public record PrometheusSource(PrometheusApi api) implements MetricSource {
       if (batch.state() == Future.State.SUCCESS) {
         batch
             .resultNow()
-            .forEach(
-                (series, some) ->
-                    points.computeIfAbsent(series, _ -> new TreeMap<>()).putAll(some));
+            .forEach((series, some) ->
+                points.computeIfAbsent(series, _ -> new TreeMap<>()).putAll(some));
       } else {
         unchecked.add(ReadFailures.unread(read.key(), batch));
       }
@@ -124,17 +123,13 @@ public record PrometheusSource(PrometheusApi api) implements MetricSource {
     List<SortedMap<String, String>> objects =
         wanted.stream().map(one -> read.scope().objectsOf(one.query().row())).toList();
     List<Series> found = new ArrayList<>();
-    points.forEach(
-        (series, all) ->
-            wanted
-                .get(series.row())
-                .query()
-                .series(
-                    objects.get(series.row()),
-                    series.labels(),
-                    wanted.get(series.row()).window(),
-                    all)
-                .ifPresent(found::add));
+    points.forEach((series, all) ->
+        wanted
+            .get(series.row())
+            .query()
+            .series(
+                objects.get(series.row()), series.labels(), wanted.get(series.row()).window(), all)
+            .ifPresent(found::add));
     return new Found(found, unchecked);
   }
 
@@ -166,10 +161,8 @@ public record PrometheusSource(PrometheusApi api) implements MetricSource {
     Map<Integer, Double> samples =
         values(
             readable.stream()
-                .map(
-                    i ->
-                        "max(count_over_time(%s[%ds]))"
-                            .formatted(inputs.get(i), PROBED.toSeconds()))
+                .map(i ->
+                    "max(count_over_time(%s[%ds]))".formatted(inputs.get(i), PROBED.toSeconds()))
                 .toList(),
             now);
     Set<String> asked = new HashSet<>();
@@ -208,10 +201,8 @@ public record PrometheusSource(PrometheusApi api) implements MetricSource {
               .mapToObj(i -> numbered(expressions.get(i), i))
               .collect(Collectors.joining(" or "));
       api.at(all, now)
-          .forEach(
-              one ->
-                  values.put(
-                      number(one, expressions.size()), PrometheusApi.number(one.at("/value"))));
+          .forEach(one ->
+              values.put(number(one, expressions.size()), PrometheusApi.number(one.at("/value"))));
     }
     return values;
   }
@@ -230,14 +221,8 @@ public record PrometheusSource(PrometheusApi api) implements MetricSource {
       batches.add(() -> over(rows, batch, now.minus(LATELY), now, FINE_STEP));
     }
     for (List<Integer> batch : Lists.partition(small, ROWS_IN_A_BATCH)) {
-      batches.add(
-          () ->
-              over(
-                  rows,
-                  batch,
-                  now.minus(HISTORY),
-                  now.minus(LATELY).minus(COARSE_STEP),
-                  COARSE_STEP));
+      batches.add(() ->
+          over(rows, batch, now.minus(HISTORY), now.minus(LATELY).minus(COARSE_STEP), COARSE_STEP));
     }
     return batches;
   }
@@ -250,11 +235,10 @@ public record PrometheusSource(PrometheusApi api) implements MetricSource {
             .collect(Collectors.joining(" or "));
     List<SystemAnswer> result = bounded(api.over(all, from, until, step));
     Map<Answered, SortedMap<Long, Double>> points = new HashMap<>();
-    result.forEach(
-        series ->
-            points.put(
-                new Answered(number(series, rows.size()), series.texts("/metric")),
-                PrometheusApi.points(series)));
+    result.forEach(series ->
+        points.put(
+            new Answered(number(series, rows.size()), series.texts("/metric")),
+            PrometheusApi.points(series)));
     return points;
   }
 

@@ -54,23 +54,16 @@ record QueueSeries(
                 ScrapeTargets.shown(labels.getOrDefault(row.labels().queue(), "")),
                 ScrapeTargets.shown(labels.getOrDefault(row.labels().group(), "")));
         PrometheusApi.points(answer)
-            .forEach(
-                (time, value) ->
-                    queues
-                        .computeIfAbsent(queue, _ -> new TreeMap<>())
-                        .merge(time, value, Math::max));
+            .forEach((time, value) ->
+                queues.computeIfAbsent(queue, _ -> new TreeMap<>()).merge(time, value, Math::max));
       }
     }
     List<Series> series = new ArrayList<>();
-    queues.forEach(
-        (queue, points) ->
-            Series.of(row, targets.scope().namespace(), queue.object(), queue.name(), 0, points)
-                .map(
-                    one ->
-                        queue.group().isEmpty()
-                            ? one
-                            : one.labelled(Map.of(Series.GROUP, queue.group())))
-                .ifPresent(series::add));
+    queues.forEach((queue, points) ->
+        Series.of(row, targets.scope().namespace(), queue.object(), queue.name(), 0, points)
+            .map(one ->
+                queue.group().isEmpty() ? one : one.labelled(Map.of(Series.GROUP, queue.group())))
+            .ifPresent(series::add));
     return series;
   }
 

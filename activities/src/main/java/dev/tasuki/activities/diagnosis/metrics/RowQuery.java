@@ -151,9 +151,8 @@ record RowQuery(MetricRow row, MetricScope scope, Map<String, String> cluster, L
   private static String values(MetricRow.Term term, List<String> matchers, long window) {
     return Stream.concat(Stream.of(term.selector()), term.or().stream())
         .map(selector -> selector.with(matchers))
-        .map(
-            one ->
-                term.form() == MetricRow.Form.GAUGE ? one : "rate(%s[%ds])".formatted(one, window))
+        .map(one ->
+            term.form() == MetricRow.Form.GAUGE ? one : "rate(%s[%ds])".formatted(one, window))
         .collect(Collectors.joining(" or "));
   }
 

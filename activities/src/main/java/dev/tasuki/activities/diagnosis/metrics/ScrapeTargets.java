@@ -64,12 +64,11 @@ record ScrapeTargets(MetricScope scope, List<List<String>> places) {
   List<Metric> metrics(PrometheusApi api, String names, Instant now) {
     String query =
         IntStream.range(0, places.size())
-            .mapToObj(
-                i ->
-                    PrometheusSource.numbered(
-                        "count by (__name__) ({__name__=~\"%s\",%s})"
-                            .formatted(names, String.join(",", places.get(i))),
-                        i))
+            .mapToObj(i ->
+                PrometheusSource.numbered(
+                    "count by (__name__) ({__name__=~\"%s\",%s})"
+                        .formatted(names, String.join(",", places.get(i))),
+                    i))
             .collect(Collectors.joining(" or "));
     Map<String, Metric> found = new TreeMap<>();
     for (SystemAnswer counted : api.at(query, now)) {

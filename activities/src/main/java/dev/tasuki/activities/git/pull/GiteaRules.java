@@ -116,11 +116,10 @@ record GiteaRules(GiteaForge project, PullRequest request) {
         .read()
         .list("")
         .stream()
-        .filter(
-            review ->
-                review.text("/state").equals("APPROVED")
-                    && review.isTrue("/official")
-                    && !review.isTrue("/dismissed"))
+        .filter(review ->
+            review.text("/state").equals("APPROVED")
+                && review.isTrue("/official")
+                && !review.isTrue("/dismissed"))
         .count();
   }
 

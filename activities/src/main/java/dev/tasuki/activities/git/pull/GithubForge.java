@@ -22,10 +22,9 @@ record GithubForge(GithubRepository repository) implements Forge {
         .list("")
         .stream()
         .findFirst()
-        .map(
-            listed ->
-                PullRequest.likeGithub(
-                    repository.request("GET", "/pulls/{}", listed.number("/number")).read()));
+        .map(listed ->
+            PullRequest.likeGithub(
+                repository.request("GET", "/pulls/{}", listed.number("/number")).read()));
   }
 
   @Override

@@ -17,12 +17,14 @@ record GithubQueue(GithubRepository repository, String id) implements MergeQueue
       query Place($id: ID!) { node(id: $id) { ... on PullRequest {
         isInMergeQueue
         timelineItems(itemTypes: [REMOVED_FROM_MERGE_QUEUE_EVENT], last: 1) {
-          nodes { ... on RemovedFromMergeQueueEvent { id reason } } } } } }""";
+          nodes { ... on RemovedFromMergeQueueEvent { id reason } } } } } }\
+      """;
 
   private static final String ADD =
       """
       mutation Add($id: ID!, $head: GitObjectID!) {
-        enqueuePullRequest(input: {pullRequestId: $id, expectedHeadOid: $head}) { clientMutationId } }""";
+        enqueuePullRequest(input: {pullRequestId: $id, expectedHeadOid: $head}) { clientMutationId } }\
+      """;
 
   private static final String REMOVE =
       "mutation Remove($id: ID!) { dequeuePullRequest(input: {id: $id}) { clientMutationId } }";

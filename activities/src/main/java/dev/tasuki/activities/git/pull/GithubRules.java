@@ -28,7 +28,8 @@ record GithubRules(
       query Rules($id: ID!) { node(id: $id) { ... on PullRequest {
         isMergeQueueEnabled isInMergeQueue reviewDecision
         baseRef { refUpdateRule { requiresSignatures requiresLinearHistory } }
-        commits(last: 100) { nodes { commit { signature { isValid } } } } } } }""";
+        commits(last: 100) { nodes { commit { signature { isValid } } } } } } }\
+      """;
 
   private static final String CLASSIC = "/baseRef/refUpdateRule";
 
@@ -44,12 +45,8 @@ record GithubRules(
     return new GithubRules(
         request,
         repository.request("GET", "").read(),
-        MergePlan.ifReadable(
-            () ->
-                repository
-                    .request("GET", "/rules/branches/{}", base)
-                    .query("per_page", 100)
-                    .read()),
+        MergePlan.ifReadable(() ->
+            repository.request("GET", "/rules/branches/{}", base).query("per_page", 100).read()),
         MergePlan.ifReadable(
             () -> repository.data(repository.graphql(QUERY, id).read()).at("/node")));
   }
@@ -62,10 +59,9 @@ record GithubRules(
     boolean strict =
         state().equals("behind")
             || rules("required_status_checks")
-                .anyMatch(
-                    rule ->
-                        rule.isTrue("/parameters/strict_required_status_checks_policy")
-                            && rule.has("/parameters/required_status_checks/0"));
+                .anyMatch(rule ->
+                    rule.isTrue("/parameters/strict_required_status_checks_policy")
+                        && rule.has("/parameters/required_status_checks/0"));
     return new MergePlan(
         method.orElse(MergePlan.Method.SQUASH),
         queued,
@@ -85,9 +81,8 @@ record GithubRules(
     }
     return rules("pull_request")
         .map(rule -> rule.listOrEmpty("/parameters/allowed_merge_methods"))
-        .allMatch(
-            all ->
-                all.isEmpty() || all.stream().anyMatch(one -> one.text("").equals(method.word())));
+        .allMatch(all ->
+            all.isEmpty() || all.stream().anyMatch(one -> one.text("").equals(method.word())));
   }
 
   /** An unsigned commit blocks a squash too, although GitHub would sign that. */

@@ -23,9 +23,8 @@ record GitlabForge(SystemClient client, String project) implements Forge {
         .read()
         .list("")
         .stream()
-        .filter(
-            listed ->
-                listed.line("/source_project_id", 20).equals(listed.line("/target_project_id", 20)))
+        .filter(listed ->
+            listed.line("/source_project_id", 20).equals(listed.line("/target_project_id", 20)))
         .findFirst()
         .map(listed -> of(request("GET", "/merge_requests/" + listed.number("/iid")).read()));
   }

@@ -57,18 +57,14 @@ record MergeSender(
     } catch (SystemFailure e) {
       throw refused(e, change);
     }
-    return SystemFailure.afterChange(
-        () -> {
-          String commit =
-              forge
-                  .find(branches.base(), branches.branch())
-                  .map(PullRequest::mergeCommit)
-                  .orElse("");
-          if (commit.isEmpty()) {
-            throw later(Text.of("git.waiting", url(), Text.of("git.awaits-server")));
-          }
-          return new MergePullRequest.Output(true, commit);
-        });
+    return SystemFailure.afterChange(() -> {
+      String commit =
+          forge.find(branches.base(), branches.branch()).map(PullRequest::mergeCommit).orElse("");
+      if (commit.isEmpty()) {
+        throw later(Text.of("git.waiting", url(), Text.of("git.awaits-server")));
+      }
+      return new MergePullRequest.Output(true, commit);
+    });
   }
 
   private String details(RepositoryCopy copy) throws IOException {

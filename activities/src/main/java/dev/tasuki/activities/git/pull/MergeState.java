@@ -100,11 +100,10 @@ record MergeState(
   private static PullRequest find(Forge forge, GitContracts.Branches branches) {
     return forge
         .find(branches.base(), branches.branch())
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.TARGET_NOT_FOUND,
-                    Text.of("git.no-request", branches.branch(), branches.base())));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.TARGET_NOT_FOUND,
+                Text.of("git.no-request", branches.branch(), branches.base())));
   }
 
   private static MergeState ended(PullRequest request) {

@@ -114,12 +114,11 @@ public record Merging(GitRepositories repositories) {
     String approved = new MergeNotes(attempt).approvedHead().orElse(state.head());
     boolean stands =
         approved.equals(state.head())
-            || repository.work(
-                copy -> {
-                  BranchUpdates updates = new BranchUpdates(copy, copy.head(input.base()));
-                  Optional<RevCommit> now = copy.fetchCommit(state.head());
-                  return now.isPresent() && updates.leadFrom(approved, now.get());
-                });
+            || repository.work(copy -> {
+              BranchUpdates updates = new BranchUpdates(copy, copy.head(input.base()));
+              Optional<RevCommit> now = copy.fetchCommit(state.head());
+              return now.isPresent() && updates.leadFrom(approved, now.get());
+            });
     return stands ? approved : state.head();
   }
 

@@ -85,14 +85,13 @@ record QueuedMerge(
 
   private void withdraw() {
     var _ =
-        SystemFailure.afterChange(
-            () -> {
-              boolean inside = queue.place().inside();
-              if (inside) {
-                queue.remove();
-              }
-              return inside;
-            });
+        SystemFailure.afterChange(() -> {
+          boolean inside = queue.place().inside();
+          if (inside) {
+            queue.remove();
+          }
+          return inside;
+        });
   }
 
   /**

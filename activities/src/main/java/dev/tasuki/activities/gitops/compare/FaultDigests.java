@@ -52,13 +52,12 @@ public final class FaultDigests {
     List<String> items =
         meaningful(FieldItems.of(objects, field)).stream().map(field::digest).toList();
     return fault.digests().stream()
-        .anyMatch(
-            digest ->
-                digest.startsWith(ADDED)
-                    ? items.contains(digest.substring(1))
-                    : digest.startsWith(REMOVED)
-                        ? !items.contains(digest.substring(1))
-                        : digest.equals(field.digest(objects.value(field))));
+        .anyMatch(digest ->
+            digest.startsWith(ADDED)
+                ? items.contains(digest.substring(1))
+                : digest.startsWith(REMOVED)
+                    ? !items.contains(digest.substring(1))
+                    : digest.equals(field.digest(objects.value(field))));
   }
 
   /** None if the items have only changed their order or their indentation. */

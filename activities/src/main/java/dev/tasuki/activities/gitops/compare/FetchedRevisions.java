@@ -86,10 +86,9 @@ public final class FetchedRevisions {
     Revision found =
         repository
             .work(copy -> fetch(repository, copies.computeIfAbsent(repository, _ -> copy), name))
-            .orElseThrow(
-                () ->
-                    new NotRendered(
-                        Text.of("trace.no-revision", shown(url), OutsideText.line(name, 100))));
+            .orElseThrow(() ->
+                new NotRendered(
+                    Text.of("trace.no-revision", shown(url), OutsideText.line(name, 100))));
     fetched.put(List.of(url, revision), found);
     return found;
   }

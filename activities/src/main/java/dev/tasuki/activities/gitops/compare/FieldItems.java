@@ -28,26 +28,25 @@ public final class FieldItems {
   public static Map<ObjectField, String> rebased(
       Map<ObjectField, String> wanted, RenderedObjects bad, RenderedObjects now) {
     Map<ObjectField, String> values = new LinkedHashMap<>();
-    wanted.forEach(
-        (field, value) -> {
-          List<String> present = of(now, field);
-          Optional<List<String>> merged =
-              isItem(field) || isText(bad.value(field), value)
-                  ? reverted(with(wanted, bad, field), of(bad, field), present)
-                  : Optional.empty();
-          if (merged.isEmpty()) {
-            values.put(field, value);
-          } else if (!isItem(field)) {
-            values.put(field, String.join("\n", merged.get()));
-          } else {
-            for (int i = 0; i < Math.max(present.size(), merged.get().size()); i++) {
-              String item = i < merged.get().size() ? merged.get().get(i) : "";
-              if (!item.equals(now.value(item(field, i)))) {
-                values.put(item(field, i), item);
-              }
-            }
+    wanted.forEach((field, value) -> {
+      List<String> present = of(now, field);
+      Optional<List<String>> merged =
+          isItem(field) || isText(bad.value(field), value)
+              ? reverted(with(wanted, bad, field), of(bad, field), present)
+              : Optional.empty();
+      if (merged.isEmpty()) {
+        values.put(field, value);
+      } else if (!isItem(field)) {
+        values.put(field, String.join("\n", merged.get()));
+      } else {
+        for (int i = 0; i < Math.max(present.size(), merged.get().size()); i++) {
+          String item = i < merged.get().size() ? merged.get().get(i) : "";
+          if (!item.equals(now.value(item(field, i)))) {
+            values.put(item(field, i), item);
           }
-        });
+        }
+      }
+    });
     return values;
   }
 
@@ -118,10 +117,9 @@ public final class FieldItems {
   private static List<Replacement> replacements(List<String> from, List<String> to) {
     List<Edit> edits = new HistogramDiff().diff(RawTextComparator.DEFAULT, raw(from), raw(to));
     return edits.stream()
-        .map(
-            edit ->
-                new Replacement(
-                    edit.getBeginA(), edit.getEndA(), to.subList(edit.getBeginB(), edit.getEndB())))
+        .map(edit ->
+            new Replacement(
+                edit.getBeginA(), edit.getEndA(), to.subList(edit.getBeginB(), edit.getEndB())))
         .toList();
   }
 

@@ -114,12 +114,9 @@ public final class OtherApplications {
     String main = own.context().revisions().defaultBranch(branch.repository());
     if (other.tool() == Controller.Tool.ARGOCD) {
       return other.object().path("spec").findParents("repoURL").stream()
-          .anyMatch(
-              source ->
-                  branch.isNamedBy(
-                      source.path("repoURL").asText(),
-                      source.path("targetRevision").asText(),
-                      main));
+          .anyMatch(source ->
+              branch.isNamedBy(
+                  source.path("repoURL").asText(), source.path("targetRevision").asText(), main));
     }
     // Only a rendering shows what these are made of.
     if (Stream.of("/spec/sourceRef/kind", "/spec/chartRef/kind")
@@ -128,22 +125,20 @@ public final class OtherApplications {
     }
     return other.object().path("spec").findValues("sourceRef").stream()
         .filter(source -> source.path("kind").asText().equals("GitRepository"))
-        .map(
-            source ->
-                own.context()
-                    .beside(
-                        other,
-                        "GitRepository",
-                        source.path("namespace").asText(other.namespace()),
-                        source.path("name").asText()))
-        .anyMatch(
-            repository ->
-                branch.isNamedBy(
-                    repository.at("/spec/url").asText(),
-                    repository
-                        .at("/spec/ref/name")
-                        .asText(repository.at("/spec/ref/branch").asText("master")),
-                    main));
+        .map(source ->
+            own.context()
+                .beside(
+                    other,
+                    "GitRepository",
+                    source.path("namespace").asText(other.namespace()),
+                    source.path("name").asText()))
+        .anyMatch(repository ->
+            branch.isNamedBy(
+                repository.at("/spec/url").asText(),
+                repository
+                    .at("/spec/ref/name")
+                    .asText(repository.at("/spec/ref/branch").asText("master")),
+                main));
   }
 
   private void compare(String name, RenderedApplication other, List<Controller> others) {
@@ -204,17 +199,16 @@ public final class OtherApplications {
       }
     }
     Map<String, RenderedApplication> leaves = new TreeMap<>();
-    folders.forEach(
-        (file, application) -> {
-          boolean base =
-              inputs.entrySet().stream()
-                  .filter(other -> !other.getKey().equals(file))
-                  .flatMap(other -> other.getValue().stream())
-                  .anyMatch(path -> SourcePath.covers(path, file));
-          if (!base) {
-            leaves.put(OutsideText.line(file.replaceFirst("/?[^/]*$", ""), 200), application);
-          }
-        });
+    folders.forEach((file, application) -> {
+      boolean base =
+          inputs.entrySet().stream()
+              .filter(other -> !other.getKey().equals(file))
+              .flatMap(other -> other.getValue().stream())
+              .anyMatch(path -> SourcePath.covers(path, file));
+      if (!base) {
+        leaves.put(OutsideText.line(file.replaceFirst("/?[^/]*$", ""), 200), application);
+      }
+    });
     return leaves;
   }
 

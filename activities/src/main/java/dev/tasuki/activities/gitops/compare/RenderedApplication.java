@@ -33,10 +33,8 @@ public record RenderedApplication(List<Controller> chain, RenderingContext conte
   public static List<RenderedApplication> candidates(Control control, RenderingContext context) {
     List<Controller> chain =
         control.chain().stream()
-            .takeWhile(
-                one ->
-                    one.isRead()
-                        && (one.deploys() || one.kind().equals(Controller.APPLICATION_SET)))
+            .takeWhile(one ->
+                one.isRead() && (one.deploys() || one.kind().equals(Controller.APPLICATION_SET)))
             .toList();
     return IntStream.iterate(chain.size(), size -> size > 0, size -> size - 1)
         .mapToObj(size -> new RenderedApplication(chain.subList(0, size), context))
@@ -140,10 +138,9 @@ public record RenderedApplication(List<Controller> chain, RenderingContext conte
         parent
             .manifests()
             .object(child.namespace(), child.kind() + "/" + child.name())
-            .orElseThrow(
-                () ->
-                    new NotRendered(
-                        Text.of("trace.not-in-parent", parent.controller().shown(), child.shown())))
+            .orElseThrow(() ->
+                new NotRendered(
+                    Text.of("trace.not-in-parent", parent.controller().shown(), child.shown())))
             .deepCopy();
     definition.withObject("/metadata").put("namespace", child.namespace());
     // Only the status shows which tool, and which version of it, the controller has used.

@@ -46,25 +46,22 @@ public record RenderedDifference(
         before,
         after,
         before.differing(after).stream()
-            .filter(
-                field ->
-                    field.path().isEmpty()
-                        || !field.isDerived(before.value(field), after.value(field)))
+            .filter(field ->
+                field.path().isEmpty() || !field.isDerived(before.value(field), after.value(field)))
             .toList());
   }
 
   public String digest() {
     return Json.digest(
         fields.stream()
-            .map(
-                field ->
-                    Json.write(
-                        List.of(
-                            field.namespace(),
-                            field.object(),
-                            field.path(),
-                            content(before, field),
-                            content(after, field))))
+            .map(field ->
+                Json.write(
+                    List.of(
+                        field.namespace(),
+                        field.object(),
+                        field.path(),
+                        content(before, field),
+                        content(after, field))))
             .sorted()
             .toList());
   }

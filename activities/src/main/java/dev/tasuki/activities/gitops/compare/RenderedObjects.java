@@ -103,10 +103,9 @@ public final class RenderedObjects {
   /** The kinds and names of the objects that differ, with the hashes of generated ones. */
   public List<String> differingObjects(RenderedObjects other) {
     return differing(other).stream()
-        .flatMap(
-            field ->
-                Stream.of(this, other)
-                    .flatMap(side -> side.object(field.namespace(), field.object()).stream()))
+        .flatMap(field ->
+            Stream.of(this, other)
+                .flatMap(side -> side.object(field.namespace(), field.object()).stream()))
         .map(object -> object.path("kind").asText() + "/" + object.at("/metadata/name").asText())
         .distinct()
         .toList();
@@ -123,10 +122,9 @@ public final class RenderedObjects {
     paths.forEach(
         path -> IntStream.range(0, path.size()).forEach(end -> parents.add(path.subList(0, end))));
     return paths.stream()
-        .filter(
-            path ->
-                !parents.contains(path)
-                    || !Scalars.EMPTY_MAP.equals(one.getOrDefault(path, other.get(path))))
+        .filter(path ->
+            !parents.contains(path)
+                || !Scalars.EMPTY_MAP.equals(one.getOrDefault(path, other.get(path))))
         .toList();
   }
 

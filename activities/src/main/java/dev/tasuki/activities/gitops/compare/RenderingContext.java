@@ -79,13 +79,12 @@ public final class RenderingContext {
     return object
         .at("/metadata/managedFields")
         .valueStream()
-        .filter(
-            entry ->
-                entry.path("fieldsV1").has("f:data")
-                    || entry
-                        .at("/fieldsV1/f:spec")
-                        .propertyStream()
-                        .anyMatch(field -> !field.getKey().matches("f:(suspend|interval)")))
+        .filter(entry ->
+            entry.path("fieldsV1").has("f:data")
+                || entry
+                    .at("/fieldsV1/f:spec")
+                    .propertyStream()
+                    .anyMatch(field -> !field.getKey().matches("f:(suspend|interval)")))
         .map(entry -> ApiFields.time(entry.path("time")))
         .filter(created::isBefore);
   }

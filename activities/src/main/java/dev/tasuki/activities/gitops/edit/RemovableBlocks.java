@@ -24,14 +24,13 @@ final class RemovableBlocks {
     String value = head.manifests().value(field);
     return files.stream()
         .filter(file -> Splices.holdsSettings(tree, file))
-        .flatMap(
-            file ->
-                FilePieces.of(
-                    file,
-                    tree.text(file),
-                    head.state().commit(branch).name() + ":" + file,
-                    Optional.of(""))
-                    .stream())
+        .flatMap(file ->
+            FilePieces.of(
+                file,
+                tree.text(file),
+                head.state().commit(branch).name() + ":" + file,
+                Optional.of(""))
+                .stream())
         .flatMap(RemovableBlocks::withParts)
         .filter(block -> block.removed().contains(value))
         .filter(block -> isNamed(block.removed().lines().findFirst().orElse(""), field, value))

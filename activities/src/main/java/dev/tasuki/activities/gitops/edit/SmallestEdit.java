@@ -64,10 +64,9 @@ public final class SmallestEdit {
       boolean fewLines =
           pieces.size() <= 2 * wanted
               && pieces.stream()
-                  .allMatch(
-                      one ->
-                          one.removed().lines().count() <= 1
-                              && one.text().orElse("").lines().count() <= 1);
+                  .allMatch(one ->
+                      one.removed().lines().count() <= 1
+                          && one.text().orElse("").lines().count() <= 1);
       return !side.isEmpty()
           && !fewLines
           && !pieces.stream().allMatch(one -> one.removed().isEmpty())
@@ -323,11 +322,10 @@ public final class SmallestEdit {
 
   private boolean keepsOtherValues(List<Piece> pieces) {
     return unchanged.stream()
-        .allMatch(
-            values ->
-                values.areIn(
-                    Piece.applied(pieces, head.state().tree(branch)),
-                    pieces.stream().map(Piece::file).distinct().toList()));
+        .allMatch(values ->
+            values.areIn(
+                Piece.applied(pieces, head.state().tree(branch)),
+                pieces.stream().map(Piece::file).distinct().toList()));
   }
 
   /** Old lines among newly indented ones may be valid YAML that has lost or invented fields. */
@@ -335,10 +333,9 @@ public final class SmallestEdit {
     return earlier.isEmpty()
         || head.manifests().differing(rendering.manifests()).stream()
             .filter(field -> wanted.keySet().stream().noneMatch(field::isSame))
-            .allMatch(
-                field ->
-                    Stream.of(head.manifests(), earlier.get())
-                        .anyMatch(one -> one.holds(field) == rendering.manifests().holds(field)));
+            .allMatch(field ->
+                Stream.of(head.manifests(), earlier.get())
+                    .anyMatch(one -> one.holds(field) == rendering.manifests().holds(field)));
   }
 
   private boolean gives(List<Piece> pieces, ObjectField field) {

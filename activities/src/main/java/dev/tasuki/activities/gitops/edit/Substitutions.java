@@ -33,13 +33,12 @@ record Substitutions(ObjectField field, String present, String wanted) {
         .flatMap(path -> tree.files(path).keySet().stream())
         .distinct()
         .limit(MOST_FILES)
-        .forEach(
-            file -> {
-              String text = tree.text(file).orElse("");
-              for (Piece piece : in(file, text)) {
-                scores.put(piece, score(piece, text));
-              }
-            });
+        .forEach(file -> {
+          String text = tree.text(file).orElse("");
+          for (Piece piece : in(file, text)) {
+            scores.put(piece, score(piece, text));
+          }
+        });
     return scores.keySet().stream()
         .sorted(Comparator.comparing(scores::get).reversed())
         .filter(piece -> Splices.holdsSettings(tree, piece.file()))

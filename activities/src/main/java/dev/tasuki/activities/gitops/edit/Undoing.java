@@ -80,9 +80,8 @@ public record Undoing(List<Piece> all, List<Piece> ofCommits, UnchangedValues un
     List<String> gone =
         files.stream()
             .map(DiffEntry::getOldPath)
-            .filter(
-                file ->
-                    !file.equals(DiffEntry.DEV_NULL) && now.kind(file) == SourceTree.Kind.MISSING)
+            .filter(file ->
+                !file.equals(DiffEntry.DEV_NULL) && now.kind(file) == SourceTree.Kind.MISSING)
             .toList();
     return new Undoing(all, ofCommits, new UnchangedValues(now, good.state().tree(branch), gone));
   }

@@ -28,10 +28,9 @@ final class DirectUpdate {
             .flatMap(kustomize -> ApiFields.texts(kustomize.path("images")).stream())
             .filter(entry -> entry.contains(name.repository()));
     return Stream.concat(images, spec.findValuesAsText("value").stream())
-        .anyMatch(
-            value ->
-                version.isEmpty()
-                    ? value.contains(name.repository())
-                    : value.replaceFirst("(?s).*[:@](?<!sha256:)", "").equals(version));
+        .anyMatch(value ->
+            version.isEmpty()
+                ? value.contains(name.repository())
+                : value.replaceFirst("(?s).*[:@](?<!sha256:)", "").equals(version));
   }
 }

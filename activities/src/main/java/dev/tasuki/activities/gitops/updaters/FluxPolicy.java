@@ -78,12 +78,11 @@ record FluxPolicy(JsonNode spec) {
     return Optional.of(
         VARIABLE
             .matcher(extract.isEmpty() ? tag : extract)
-            .replaceAll(
-                variable -> {
-                  Integer group = groups.get(variable.group(variable.group(1) == null ? 2 : 1));
-                  return Matcher.quoteReplacement(
-                      group == null ? "" : Objects.requireNonNullElse(found.group(group), ""));
-                }));
+            .replaceAll(variable -> {
+              Integer group = groups.get(variable.group(variable.group(1) == null ? 2 : 1));
+              return Matcher.quoteReplacement(
+                  group == null ? "" : Objects.requireNonNullElse(found.group(group), ""));
+            }));
   }
 
   private static boolean isNumber(String value) {

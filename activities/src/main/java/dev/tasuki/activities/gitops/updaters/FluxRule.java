@@ -93,12 +93,10 @@ final class FluxRule {
   /** The object's manifest, unless a patch or a variable gives the cluster another value. */
   private static Optional<Manifest> editable(
       Optional<Known> object, Function<JsonNode, Object> edited) {
-    return object.flatMap(
-        known ->
-            known
-                .manifest()
-                .filter(
-                    written -> edited.apply(written.data()).equals(edited.apply(known.data()))));
+    return object.flatMap(known ->
+        known
+            .manifest()
+            .filter(written -> edited.apply(written.data()).equals(edited.apply(known.data()))));
   }
 
   private Optional<Known> find(String kind, String namespace, String name) {

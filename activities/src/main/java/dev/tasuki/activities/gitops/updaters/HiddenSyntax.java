@@ -112,14 +112,13 @@ record HiddenSyntax(String text, List<String> parts) {
     String marked =
         syntax
             .matcher(text)
-            .replaceAll(
-                found -> {
-                  String mark = markOf.apply(found);
-                  if (!mark.equals(found.group())) {
-                    parts.add(found.group());
-                  }
-                  return Matcher.quoteReplacement(mark);
-                });
+            .replaceAll(found -> {
+              String mark = markOf.apply(found);
+              if (!mark.equals(found.group())) {
+                parts.add(found.group());
+              }
+              return Matcher.quoteReplacement(mark);
+            });
     return new HiddenSyntax(marked, parts);
   }
 }

@@ -114,25 +114,23 @@ record RenovateConfig(JsonNode data) {
 
   private List<String> managersOf(String file) {
     List<String> managers = new ArrayList<>();
-    MANAGERS.forEach(
-        (manager, paths) -> {
-          JsonNode settings = data.path(manager);
-          if (settings.path("enabled").asBoolean(true)
-              && (paths.stream().anyMatch(path -> UpdaterPatterns.finds(path, file))
-                  || reads(settings, file))) {
-            managers.add(manager);
-          }
-        });
+    MANAGERS.forEach((manager, paths) -> {
+      JsonNode settings = data.path(manager);
+      if (settings.path("enabled").asBoolean(true)
+          && (paths.stream().anyMatch(path -> UpdaterPatterns.finds(path, file))
+              || reads(settings, file))) {
+        managers.add(manager);
+      }
+    });
     Stream.of("customManagers", "regexManagers")
         .flatMap(key -> data.path(key).valueStream())
         .filter(manager -> reads(manager, file))
         .forEach(manager -> managers.add("custom." + manager.path("customType").asText("regex")));
     List<String> enabled = texts(data, "enabledManagers");
-    managers.removeIf(
-        manager ->
-            !enabled.isEmpty()
-                && !enabled.contains(manager)
-                && !enabled.contains(manager.replace("custom.", "")));
+    managers.removeIf(manager ->
+        !enabled.isEmpty()
+            && !enabled.contains(manager)
+            && !enabled.contains(manager.replace("custom.", "")));
     return managers;
   }
 

@@ -35,16 +35,14 @@ final class RenovateMatchers {
     return rule.propertyStream()
         .map(Map.Entry::getKey)
         .filter(CONDITION.asMatchPredicate())
-        .allMatch(
-            key ->
-                switch (key) {
-                  case "matchPackageNames", "matchDepNames" -> matches(texts(rule, key), name);
-                  case "matchFileNames" -> !file.isEmpty() && matches(texts(rule, key), file);
-                  case "matchManagers" -> !manager.isEmpty() && matches(texts(rule, key), manager);
-                  case "matchDatasources" ->
-                      name.contains("/") && matches(texts(rule, key), "docker");
-                  default -> false;
-                });
+        .allMatch(key ->
+            switch (key) {
+              case "matchPackageNames", "matchDepNames" -> matches(texts(rule, key), name);
+              case "matchFileNames" -> !file.isEmpty() && matches(texts(rule, key), file);
+              case "matchManagers" -> !manager.isEmpty() && matches(texts(rule, key), manager);
+              case "matchDatasources" -> name.contains("/") && matches(texts(rule, key), "docker");
+              default -> false;
+            });
   }
 
   /** One of the globs or {@code /expressions/} must match, and none that begins with {@code !}. */
@@ -66,10 +64,8 @@ final class RenovateMatchers {
   /** Renovate may know an image by a shorter name, and a chart by a longer one. */
   private static boolean mayBeSpelled(List<String> patterns, String name) {
     return patterns.stream()
-        .anyMatch(
-            pattern ->
-                name.endsWith("/" + pattern)
-                    || (!name.contains("/") && pattern.endsWith("/" + name)));
+        .anyMatch(pattern ->
+            name.endsWith("/" + pattern) || (!name.contains("/") && pattern.endsWith("/" + name)));
   }
 
   private static boolean matchesOne(String pattern, String text) {

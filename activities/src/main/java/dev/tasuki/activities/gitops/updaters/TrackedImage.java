@@ -58,14 +58,13 @@ record TrackedImage(
     return reference
         .path("images")
         .valueStream()
-        .map(
-            image ->
-                new TrackedImage(
-                    position + "/" + image.path("alias").asText(),
-                    ImageName.of(image.path("imageName").asText()),
-                    setting("updateStrategy", image, reference, spec).asText(),
-                    setting("allowTags", image, reference, spec).asText(),
-                    ApiFields.texts(setting("ignoreTags", image, reference, spec))))
+        .map(image ->
+            new TrackedImage(
+                position + "/" + image.path("alias").asText(),
+                ImageName.of(image.path("imageName").asText()),
+                setting("updateStrategy", image, reference, spec).asText(),
+                setting("allowTags", image, reference, spec).asText(),
+                ApiFields.texts(setting("ignoreTags", image, reference, spec))))
         .toList();
   }
 

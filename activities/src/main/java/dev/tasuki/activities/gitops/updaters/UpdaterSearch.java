@@ -42,11 +42,10 @@ final class UpdaterSearch {
     this.mayChange = mayChange;
     this.listInCluster = listInCluster;
     configurations =
-        Suppliers.memoize(
-            () ->
-                head.search(
-                    MANIFEST.asPredicate(),
-                    text -> text.contains(TrackedImage.GROUP) || text.contains(FluxPolicy.GROUP)));
+        Suppliers.memoize(() ->
+            head.search(
+                MANIFEST.asPredicate(),
+                text -> text.contains(TrackedImage.GROUP) || text.contains(FluxPolicy.GROUP)));
   }
 
   BadRelease release() {
@@ -76,11 +75,10 @@ final class UpdaterSearch {
         inGit(kind, text -> text.contains(name) || text.contains("{{")).stream()
             .filter(manifest -> manifest.mayBe(namespace, name))
             // A template that makes up the name could be that of any object.
-            .filter(
-                manifest ->
-                    manifest.hasFixedName()
-                        || (isDeployed(manifest.file())
-                            && live.filter(manifest::agreesWith).isPresent()))
+            .filter(manifest ->
+                manifest.hasFixedName()
+                    || (isDeployed(manifest.file())
+                        && live.filter(manifest::agreesWith).isPresent()))
             .toList();
     List<Manifest> likely = named;
     if (named.size() > 1 && live.isPresent()) {

@@ -39,14 +39,13 @@ public record VersionRange(String text) {
   VersionRange without(SemanticVersion version) {
     return new VersionRange(
         alternatives()
-            .map(
-                alternative -> {
-                  String terms = alternative.stripTrailing();
-                  String term = (terms.contains(",") ? ", !=" : " !=") + version.complete();
-                  return includes(alternative, version)
-                      ? terms + term + alternative.substring(terms.length())
-                      : alternative;
-                })
+            .map(alternative -> {
+              String terms = alternative.stripTrailing();
+              String term = (terms.contains(",") ? ", !=" : " !=") + version.complete();
+              return includes(alternative, version)
+                  ? terms + term + alternative.substring(terms.length())
+                  : alternative;
+            })
             .collect(Collectors.joining("||")));
   }
 
@@ -64,9 +63,8 @@ public record VersionRange(String text) {
       return false;
     }
     return terms.stream()
-        .allMatch(
-            term ->
-                holds(term.group(1), SemanticVersion.of(term.group(2), term.group(3)), version));
+        .allMatch(term ->
+            holds(term.group(1), SemanticVersion.of(term.group(2), term.group(3)), version));
   }
 
   private static boolean holds(String operator, SemanticVersion bound, SemanticVersion version) {

@@ -68,19 +68,16 @@ record Access(Config config, Optional<BearerToken> token, Optional<Supplier<Conf
     access.endpoint().ifPresent(builder::withMasterUrl);
     access
         .authority()
-        .ifPresent(
-            authority -> {
-              builder.withTrustCerts(false);
-              switch (authority) {
-                case Authority.InFile(Path file) ->
-                    builder
-                        .withCaCertFile(
-                            readable(cluster, Text.of("part.authority"), file).toString())
-                        .withCaCertData(null);
-                case Authority.Inline(String data) ->
-                    builder.withCaCertData(data).withCaCertFile(null);
-              }
-            });
+        .ifPresent(authority -> {
+          builder.withTrustCerts(false);
+          switch (authority) {
+            case Authority.InFile(Path file) ->
+                builder
+                    .withCaCertFile(readable(cluster, Text.of("part.authority"), file).toString())
+                    .withCaCertData(null);
+            case Authority.Inline(String data) -> builder.withCaCertData(data).withCaCertFile(null);
+          }
+        });
     access.proxy().ifPresent(proxy -> builder.withHttpProxy(proxy).withHttpsProxy(proxy));
     own.ifPresent(builder::withOauthTokenProvider);
     return new Access(builder.build(), own, renewal);

@@ -207,10 +207,9 @@ public final class ClusterCheckup implements Checkup {
     String examples =
         lacking.entrySet().stream()
             .limit(NAMED)
-            .map(
-                one ->
-                    Text.of("checkup.cluster.rights.example", one.getKey(), one.getValue())
-                        .in(language))
+            .map(one ->
+                Text.of("checkup.cluster.rights.example", one.getKey(), one.getValue())
+                    .in(language))
             .collect(Collectors.joining(", "));
     return Diagnosis.degraded(
         part,

@@ -78,10 +78,9 @@ public final class ClusterLogin {
       throw unusable(mayQuoteAKey);
     }
     ownProxy()
-        .ifPresent(
-            proxy ->
-                builder.proxy(
-                    ProxySelector.of(new InetSocketAddress(proxy.getHost(), proxy.getPort()))));
+        .ifPresent(proxy ->
+            builder.proxy(
+                ProxySelector.of(new InetSocketAddress(proxy.getHost(), proxy.getPort()))));
     return outbound.routed(builder);
   }
 
@@ -106,9 +105,8 @@ public final class ClusterLogin {
           .forEach(group -> builder.header("Impersonate-Group", group));
       config
           .getImpersonateExtras()
-          .forEach(
-              (key, values) ->
-                  values.forEach(value -> builder.header("Impersonate-Extra-" + key, value)));
+          .forEach((key, values) ->
+              values.forEach(value -> builder.header("Impersonate-Extra-" + key, value)));
     }
     customHeaders().forEach(builder::setHeader);
     return builder;

@@ -47,15 +47,14 @@ record ClusterRoute(Config config, Outbound outbound) {
       Config config, Function<String, @Nullable String> environment) {
     return Stream.of(config.getHttpsProxy(), config.getHttpProxy())
         .filter(Objects::nonNull)
-        .anyMatch(
-            proxy ->
-                Stream.of(
-                        "HTTPS_PROXY",
-                        "HTTP_PROXY",
-                        "ALL_PROXY",
-                        "https_proxy",
-                        "http_proxy",
-                        "all_proxy")
-                    .noneMatch(variable -> proxy.equals(environment.apply(variable))));
+        .anyMatch(proxy ->
+            Stream.of(
+                    "HTTPS_PROXY",
+                    "HTTP_PROXY",
+                    "ALL_PROXY",
+                    "https_proxy",
+                    "http_proxy",
+                    "all_proxy")
+                .noneMatch(variable -> proxy.equals(environment.apply(variable))));
   }
 }

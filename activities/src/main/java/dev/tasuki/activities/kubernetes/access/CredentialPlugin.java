@@ -70,11 +70,10 @@ record CredentialPlugin(
     builder.environment().putAll(environment);
     if (exec.getEnv() != null) {
       exec.getEnv()
-          .forEach(
-              one ->
-                  builder
-                      .environment()
-                      .put(one.getName(), Objects.requireNonNullElse(one.getValue(), "")));
+          .forEach(one ->
+              builder
+                  .environment()
+                  .put(one.getName(), Objects.requireNonNullElse(one.getValue(), "")));
     }
     builder.environment().put("KUBERNETES_EXEC_INFO", request(cluster, interactive));
     try {

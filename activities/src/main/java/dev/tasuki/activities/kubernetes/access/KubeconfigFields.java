@@ -54,15 +54,13 @@ record KubeconfigFields(
         cluster.map(NamedCluster::getCluster).orElseGet(Cluster::new),
         user.map(NamedAuthInfo::getUser).orElseGet(AuthInfo::new),
         cluster
-            .map(
-                one ->
-                    KubeConfigUtils.getFileWithNamedCluster(carrier(one.getAdditionalProperties()))
-                        .toPath())
+            .map(one ->
+                KubeConfigUtils.getFileWithNamedCluster(carrier(one.getAdditionalProperties()))
+                    .toPath())
             .orElse(Path.of("")),
-        user.map(
-                one ->
-                    KubeConfigUtils.getFileWithNamedAuthInfo(carrier(one.getAdditionalProperties()))
-                        .toPath())
+        user.map(one ->
+                KubeConfigUtils.getFileWithNamedAuthInfo(carrier(one.getAdditionalProperties()))
+                    .toPath())
             .orElse(Path.of("")),
         Optional.ofNullable(context.getContext().getUser())
             .filter(name -> isSet(name) && user.isEmpty()));
@@ -152,12 +150,11 @@ record KubeconfigFields(
   /** Makes the settings use the cluster's own proxy, whatever the environment says. */
   void route(io.fabric8.kubernetes.client.Config settings) {
     proxy()
-        .ifPresent(
-            proxy -> {
-              settings.setHttpProxy(proxy);
-              settings.setHttpsProxy(proxy);
-              settings.setNoProxy(new String[0]);
-            });
+        .ifPresent(proxy -> {
+          settings.setHttpProxy(proxy);
+          settings.setHttpsProxy(proxy);
+          settings.setNoProxy(new String[0]);
+        });
   }
 
   /** Makes the settings act as the user whom {@code as} names. */

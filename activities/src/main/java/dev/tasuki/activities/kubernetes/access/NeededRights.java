@@ -51,13 +51,12 @@ record NeededRights(SortedMap<String, SortedSet<Right>> byRunbook) {
 
   static NeededRights of(SortedMap<String, ClusterRoles> roles, Identity identity) {
     SortedMap<String, SortedSet<Right>> byRunbook = new TreeMap<>();
-    roles.forEach(
-        (runbook, both) -> {
-          SortedSet<Right> rights = rights(identity == Identity.READ ? both.read() : both.change());
-          if (!rights.isEmpty()) {
-            byRunbook.put(runbook, rights);
-          }
-        });
+    roles.forEach((runbook, both) -> {
+      SortedSet<Right> rights = rights(identity == Identity.READ ? both.read() : both.change());
+      if (!rights.isEmpty()) {
+        byRunbook.put(runbook, rights);
+      }
+    });
     return new NeededRights(byRunbook);
   }
 
@@ -77,9 +76,8 @@ record NeededRights(SortedMap<String, SortedSet<Right>> byRunbook) {
 
   private static SortedSet<Right> rights(List<Rbac> rules) {
     return rules.stream()
-        .flatMap(
-            rule ->
-                rule.verbs().stream().map(verb -> new Right(verb, rule.group(), rule.resource())))
+        .flatMap(rule ->
+            rule.verbs().stream().map(verb -> new Right(verb, rule.group(), rule.resource())))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
@@ -93,12 +91,11 @@ record NeededRights(SortedMap<String, SortedSet<Right>> byRunbook) {
   /** The first right that each runbook lacks; those that lack none are not there. */
   Map<String, Right> lacking(Predicate<Right> held) {
     Map<String, Right> lacking = new LinkedHashMap<>();
-    byRunbook.forEach(
-        (runbook, rights) ->
-            rights.stream()
-                .filter(held.negate())
-                .findFirst()
-                .ifPresent(right -> lacking.put(runbook, right)));
+    byRunbook.forEach((runbook, rights) ->
+        rights.stream()
+            .filter(held.negate())
+            .findFirst()
+            .ifPresent(right -> lacking.put(runbook, right)));
     return lacking;
   }
 }

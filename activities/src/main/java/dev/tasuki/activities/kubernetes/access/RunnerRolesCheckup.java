@@ -23,10 +23,8 @@ public record RunnerRolesCheckup(ClusterCheckup cluster, List<RunnerRoles> roles
     return lacking.isEmpty()
         ? List.of(Diagnosis.good(part(), Text.of("runner.doctor.roles").in(language)))
         : lacking.stream()
-            .map(
-                what ->
-                    Diagnosis.degraded(
-                        part(), what, Text.of("runner.doctor.roles.fix").in(language)))
+            .map(what ->
+                Diagnosis.degraded(part(), what, Text.of("runner.doctor.roles.fix").in(language)))
             .toList();
   }
 }

@@ -57,10 +57,9 @@ public final class SelfReview {
         Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().name("self review").factory())) {
       List<CompletableFuture<Optional<Right>>> answers =
           asked.stream()
-              .map(
-                  right ->
-                      CompletableFuture.supplyAsync(
-                          () -> Optional.of(right).filter(this::may), threads))
+              .map(right ->
+                  CompletableFuture.supplyAsync(
+                      () -> Optional.of(right).filter(this::may), threads))
               .toList();
       return answers.stream().flatMap(answer -> answer.join().stream()).toList();
     } catch (CompletionException e) {

@@ -129,12 +129,11 @@ record ArgoApplication(GenericKubernetesResource object) {
   Optional<SortedMap<String, Object>> made(ActionCall call) {
     return asked()
         .filter(operation -> made(operation, call))
-        .or(
-            () ->
-                asked().isPresent()
-                    ? Optional.empty()
-                    : nonEmpty(Tree.map(state(), "operation"))
-                        .filter(operation -> made(operation, call)));
+        .or(() ->
+            asked().isPresent()
+                ? Optional.empty()
+                : nonEmpty(Tree.map(state(), "operation"))
+                    .filter(operation -> made(operation, call)));
   }
 
   /** Whether Argo CD has taken up what this call asked for. */

@@ -185,9 +185,8 @@ final class ArgoOperations {
     List<String> failed =
         resources.stream()
             .filter(resource -> resource.status().equals("SyncFailed"))
-            .map(
-                resource ->
-                    "%s %s: %s".formatted(resource.kind(), resource.name(), resource.message()))
+            .map(resource ->
+                "%s %s: %s".formatted(resource.kind(), resource.name(), resource.message()))
             .toList();
     return failed.isEmpty() ? "" : "; " + String.join("; ", ShortList.of(failed, 3));
   }

@@ -68,16 +68,15 @@ public record RollBackApplicationHandler(KubernetesClients clients, InstantSourc
         history.stream()
             .filter(entry -> Tree.text(entry, "id").equals(String.valueOf(input.id())))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new RunbookException(
-                        RunbookError.TARGET_NOT_FOUND,
-                        Text.of(
-                            "argocd.no-history",
-                            input.namespace(),
-                            input.application(),
-                            input.id(),
-                            history.stream().map(entry -> Tree.text(entry, "id")).toList())));
+            .orElseThrow(() ->
+                new RunbookException(
+                    RunbookError.TARGET_NOT_FOUND,
+                    Text.of(
+                        "argocd.no-history",
+                        input.namespace(),
+                        input.application(),
+                        input.id(),
+                        history.stream().map(entry -> Tree.text(entry, "id")).toList())));
     if (ArgoApplication.sources(found).isEmpty()) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,

@@ -89,13 +89,12 @@ public record SyncApplicationHandler(KubernetesClients clients, InstantSource cl
     return Tree.maps(application.object(), "status", "resources").stream()
         // Argo CD marks hooks so too, and never prunes them.
         .filter(resource -> Tree.yes(resource, "requiresPruning") && !Tree.yes(resource, "hook"))
-        .map(
-            resource ->
-                "%s %s/%s"
-                    .formatted(
-                        Tree.text(resource, "kind"),
-                        Tree.text(resource, "namespace"),
-                        Tree.text(resource, "name")))
+        .map(resource ->
+            "%s %s/%s"
+                .formatted(
+                    Tree.text(resource, "kind"),
+                    Tree.text(resource, "namespace"),
+                    Tree.text(resource, "name")))
         .sorted()
         .toList();
   }
@@ -155,11 +154,10 @@ public record SyncApplicationHandler(KubernetesClients clients, InstantSource cl
             : List.of(Tree.text(compared, "revision"));
     List<SortedMap<String, Object>> sources = application.sources();
     return IntStream.range(0, wanted.size())
-        .allMatch(
-            i ->
-                (i < resolved.size() && wanted.get(i).equals(resolved.get(i)))
-                    || (i < sources.size()
-                        && wanted.get(i).equals(Tree.text(sources.get(i), "targetRevision"))));
+        .allMatch(i ->
+            (i < resolved.size() && wanted.get(i).equals(resolved.get(i)))
+                || (i < sources.size()
+                    && wanted.get(i).equals(Tree.text(sources.get(i), "targetRevision"))));
   }
 
   private static Map<String, Object> resource(String written) {

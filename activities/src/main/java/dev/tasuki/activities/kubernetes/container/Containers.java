@@ -77,14 +77,13 @@ public final class Containers {
         .map(ContainerStatus::getState)
         .filter(state -> state != null && state.getWaiting() != null)
         .map(ContainerState::getWaiting)
-        .map(
-            waiting ->
-                Text.of(
-                    "pod.waiting",
-                    phase,
-                    FlatFields.text(waiting.getReason(), 60)
-                        + " "
-                        + FlatFields.text(FlatFields.message(waiting.getMessage()), 200)))
+        .map(waiting ->
+            Text.of(
+                "pod.waiting",
+                phase,
+                FlatFields.text(waiting.getReason(), 60)
+                    + " "
+                    + FlatFields.text(FlatFields.message(waiting.getMessage()), 200)))
         .findFirst()
         .orElse(Text.literal(phase));
   }

@@ -50,11 +50,10 @@ public final class Jobs {
         .getItems()
         .stream()
         .filter(pod -> Metadata.ownedBy(pod, found.getMetadata().getUid()))
-        .sorted(
-            (a, b) ->
-                b.getMetadata()
-                    .getCreationTimestamp()
-                    .compareTo(a.getMetadata().getCreationTimestamp()))
+        .sorted((a, b) ->
+            b.getMetadata()
+                .getCreationTimestamp()
+                .compareTo(a.getMetadata().getCreationTimestamp()))
         .toList();
   }
 }

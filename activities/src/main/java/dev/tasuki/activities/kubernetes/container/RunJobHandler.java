@@ -66,10 +66,9 @@ public record RunJobHandler(KubernetesClients clients, PodWorks works, InstantSo
   private Output output(StepJob.Ended ended, Attempt attempt) {
     Optional<Pod> pod = ended.pod();
     Written log =
-        pod.map(
-                of ->
-                    Containers.log(
-                        clients.reading(attempt.call()), works, of, MAIN, PodWorks.MOST_BYTES))
+        pod.map(of ->
+                Containers.log(
+                    clients.reading(attempt.call()), works, of, MAIN, PodWorks.MOST_BYTES))
             .orElseGet(() -> PodWorks.missing("it had no pod, or its pod is gone"));
     return new Output(
         ended.madeNow(),

@@ -52,11 +52,10 @@ record RunningContainer(Pod pod, String uid, String container) {
       KubernetesClients clients, ActionCall call, String action, String namespace, String name) {
     Pod pod =
         pod(clients, call, namespace, name)
-            .orElseThrow(
-                () ->
-                    new RunbookException(
-                        RunbookError.TARGET_NOT_FOUND,
-                        Text.of("pod.not-found", call.target().name(), namespace, name)));
+            .orElseThrow(() ->
+                new RunbookException(
+                    RunbookError.TARGET_NOT_FOUND,
+                    Text.of("pod.not-found", call.target().name(), namespace, name)));
     ProtectedObjects.check(
         clients, call, action, ObjectPlace.of(Kind.POD, namespace, name), Optional.of(pod));
     return pod;

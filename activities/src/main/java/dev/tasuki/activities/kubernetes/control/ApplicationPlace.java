@@ -74,10 +74,8 @@ public record ApplicationPlace(
     List<Found> named = search.named(namespace, name);
     List<Found> meant =
         named.stream()
-            .filter(
-                one ->
-                    search.deploysHere(one)
-                        || (!one.cluster().equals(target) && isParent.test(one)))
+            .filter(one ->
+                search.deploysHere(one) || (!one.cluster().equals(target) && isParent.test(one)))
             .toList();
     if (meant.size() > 1) {
       throw new RunbookException(

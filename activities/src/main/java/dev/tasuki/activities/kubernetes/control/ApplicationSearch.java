@@ -109,11 +109,10 @@ public final class ApplicationSearch {
   /** The same in all namespaces that may be listed. */
   List<Found> namedAnywhere(String name) {
     return Stream.concat(Stream.of(cluster), argo.management().stream())
-        .flatMap(
-            holder ->
-                new ControllerReads(clients.of(holder, Identity.READ))
-                    .list(Controller.APPLICATION, "", "metadata.name=" + name).stream()
-                        .map(object -> new Found(holder, (ObjectNode) object)))
+        .flatMap(holder ->
+            new ControllerReads(clients.of(holder, Identity.READ))
+                .list(Controller.APPLICATION, "", "metadata.name=" + name).stream()
+                    .map(object -> new Found(holder, (ObjectNode) object)))
         .toList();
   }
 
@@ -153,9 +152,8 @@ public final class ApplicationSearch {
     }
     if (named.isEmpty()) {
       return argo.management()
-          .map(
-              management ->
-                  Text.of("application.not-managed", management, name, argo.namespace(), cluster))
+          .map(management ->
+              Text.of("application.not-managed", management, name, argo.namespace(), cluster))
           .orElseGet(() -> Text.of("application.undeclared", cluster));
     }
     Found other = named.getLast();

@@ -23,10 +23,9 @@ final class ArgoPolicy {
     return application
         .at("/spec/ignoreDifferences")
         .valueStream()
-        .noneMatch(
-            rule ->
-                rule.path("kind").asText().equals(object.path("kind").asText())
-                    && ignores(rule, object, field));
+        .noneMatch(rule ->
+            rule.path("kind").asText().equals(object.path("kind").asText())
+                && ignores(rule, object, field));
   }
 
   /**

@@ -84,10 +84,9 @@ final class ControllerReads {
       return get(kind, namespace, name);
     }
     String apiVersion = reference.path("apiVersion").asText();
-    return whereAllowed(
-            () ->
-                new ObjectReads(client)
-                    .get(ApiPaths.definition(client, apiVersion, kind), namespace, name))
+    return whereAllowed(() ->
+            new ObjectReads(client)
+                .get(ApiPaths.definition(client, apiVersion, kind), namespace, name))
         .<JsonNode>flatMap(found -> found)
         .orElse(MissingNode.getInstance());
   }
@@ -185,11 +184,10 @@ final class ControllerReads {
   private ResourceDefinitionContext definition(String kind) {
     if (GROUPS.containsKey(kind)) {
       return discovered(kind)
-          .orElseThrow(
-              () ->
-                  new RunbookException(
-                      RunbookError.TARGET_NOT_FOUND,
-                      Text.of("cluster.no-resource", kind, GROUPS.getOrDefault(kind, ""))));
+          .orElseThrow(() ->
+              new RunbookException(
+                  RunbookError.TARGET_NOT_FOUND,
+                  Text.of("cluster.no-resource", kind, GROUPS.getOrDefault(kind, ""))));
     }
     return known(kind);
   }

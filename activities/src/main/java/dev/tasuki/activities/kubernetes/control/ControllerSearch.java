@@ -128,11 +128,10 @@ public final class ControllerSearch {
             .managed(new ObjectReads.Wanted("", "", "", ApplicationSearch.MOST))) {
       if (followed.add(NearestController.marksOf(child.object()))
           && chain(in(child.cluster()).of(child.object(), "")).stream()
-              .anyMatch(
-                  one ->
-                      one.isRead()
-                          && one.cluster().equals(child.cluster())
-                          && one.is(kind, namespace, name))) {
+              .anyMatch(one ->
+                  one.isRead()
+                      && one.cluster().equals(child.cluster())
+                      && one.is(kind, namespace, name))) {
         return true;
       }
     }
@@ -144,16 +143,15 @@ public final class ControllerSearch {
     return clients
         .argoCd(target)
         .management()
-        .filter(
-            management ->
-                in(management)
-                    .reads()
-                    .get(
-                        Controller.APPLICATION,
-                        application.at("/metadata/namespace").asText(),
-                        application.at("/metadata/name").asText())
-                    .at("/metadata/uid")
-                    .equals(application.at("/metadata/uid")))
+        .filter(management ->
+            in(management)
+                .reads()
+                .get(
+                    Controller.APPLICATION,
+                    application.at("/metadata/namespace").asText(),
+                    application.at("/metadata/name").asText())
+                .at("/metadata/uid")
+                .equals(application.at("/metadata/uid")))
         .orElse(target);
   }
 

@@ -88,16 +88,13 @@ final class FluxSources {
         status
             .path("history")
             .valueStream()
-            .filter(
-                entry ->
-                    !entry.path("status").asText().equals("failed")
-                        && !entry.path("lastReconciledStatus").asText().endsWith("Failed"))
-            .map(
-                entry -> {
-                  Instant at =
-                      ApiFields.time(entry.path(helm ? "lastDeployed" : "firstReconciled"));
-                  return new GitSource.Sync(-1, hash(entry.at(revisions.inHistory())), at, at);
-                })
+            .filter(entry ->
+                !entry.path("status").asText().equals("failed")
+                    && !entry.path("lastReconciledStatus").asText().endsWith("Failed"))
+            .map(entry -> {
+              Instant at = ApiFields.time(entry.path(helm ? "lastDeployed" : "firstReconciled"));
+              return new GitSource.Sync(-1, hash(entry.at(revisions.inHistory())), at, at);
+            })
             .sorted(Comparator.comparing(GitSource.Sync::ended))
             .toList();
     return Optional.of(

@@ -93,16 +93,14 @@ final class GitSources {
     return application
         .at("/status/history")
         .valueStream()
-        .map(
-            entry -> {
-              Instant ended = ApiFields.time(entry.path("deployedAt"));
-              Instant began =
-                  entry.has("deployStartedAt")
-                      ? ApiFields.time(entry.path("deployStartedAt"))
-                      : ended.minus(Duration.ofMinutes(1));
-              return new GitSource.Sync(
-                  entry.path("id").asLong(), revision.apply(entry), began, ended);
-            })
+        .map(entry -> {
+          Instant ended = ApiFields.time(entry.path("deployedAt"));
+          Instant began =
+              entry.has("deployStartedAt")
+                  ? ApiFields.time(entry.path("deployStartedAt"))
+                  : ended.minus(Duration.ofMinutes(1));
+          return new GitSource.Sync(entry.path("id").asLong(), revision.apply(entry), began, ended);
+        })
         .toList();
   }
 

@@ -23,17 +23,15 @@ public final class NamedObject {
     String version =
         apiVersion.isEmpty()
             ? ReviewedKinds.find(kind)
-                .orElseThrow(
-                    () ->
-                        new RunbookException(
-                            RunbookError.INPUT_INVALID, Text.of("control.needs-version", kind)))
+                .orElseThrow(() ->
+                    new RunbookException(
+                        RunbookError.INPUT_INVALID, Text.of("control.needs-version", kind)))
                 .apiVersion()
             : apiVersion;
     return new ObjectReads(client)
         .get(ApiPaths.definition(client, version, kind), namespace, name)
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.TARGET_NOT_FOUND, Text.of("control.no-object", kind, name)));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.TARGET_NOT_FOUND, Text.of("control.no-object", kind, name)));
   }
 }

@@ -68,16 +68,14 @@ final class NearestController {
     return aiming(Controller.Tool.FLAGGER, "Canary", "/spec/targetRef", workload)
         .or(() -> aiming(Controller.Tool.KEDA, "ScaledObject", "/spec/scaleTargetRef", workload))
         .or(() -> autoscaler(workload))
-        .or(
-            () ->
-                aiming(Controller.Tool.ROLLOUTS, "Rollout", "/spec/workloadRef", workload)
-                    .filter(
-                        rollout ->
-                            !rollout
-                                .object()
-                                .at("/spec/workloadRef/scaleDown")
-                                .asText("never")
-                                .equals("never")));
+        .or(() ->
+            aiming(Controller.Tool.ROLLOUTS, "Rollout", "/spec/workloadRef", workload)
+                .filter(rollout ->
+                    !rollout
+                        .object()
+                        .at("/spec/workloadRef/scaleDown")
+                        .asText("never")
+                        .equals("never")));
   }
 
   /** An autoscaler leaves a workload alone that has been scaled to nothing. */
@@ -95,11 +93,8 @@ final class NearestController {
       Controller.Tool tool, String kind, String reference, JsonNode workload) {
     return reads.list(kind, namespaceOf(workload), "").stream()
         .filter(one -> one.at(reference + "/name").asText().equals(nameOf(workload)))
-        .filter(
-            one ->
-                one.at(reference + "/kind")
-                    .asText("Deployment")
-                    .equals(workload.path("kind").asText()))
+        .filter(one ->
+            one.at(reference + "/kind").asText("Deployment").equals(workload.path("kind").asText()))
         .findFirst()
         .map(one -> controller(tool, kind, namespaceOf(one), nameOf(one), true, one));
   }
@@ -145,16 +140,14 @@ final class NearestController {
       return Optional.empty();
     }
     return reads.list("Rollout", namespaceOf(object), "").stream()
-        .filter(
-            one ->
-                one.at("/spec/strategy/canary/trafficRouting/istio")
-                    .findValuesAsText("name")
-                    .contains(nameOf(object)))
+        .filter(one ->
+            one.at("/spec/strategy/canary/trafficRouting/istio")
+                .findValuesAsText("name")
+                .contains(nameOf(object)))
         .findFirst()
-        .map(
-            one ->
-                controller(
-                    Controller.Tool.ROLLOUTS, "Rollout", namespaceOf(one), nameOf(one), true, one));
+        .map(one ->
+            controller(
+                Controller.Tool.ROLLOUTS, "Rollout", namespaceOf(one), nameOf(one), true, one));
   }
 
   private Optional<Controller> deployer(JsonNode object, String field) {

@@ -84,14 +84,13 @@ final class PatchCommands {
   private static String quoted(String json) {
     StringBuilder quoted = new StringBuilder("'");
     json.chars()
-        .forEach(
-            one -> {
-              if (one == '\'' || one <= ' ' || one > '~') {
-                quoted.append("\\u%04x".formatted(one));
-              } else {
-                quoted.append((char) one);
-              }
-            });
+        .forEach(one -> {
+          if (one == '\'' || one <= ' ' || one > '~') {
+            quoted.append("\\u%04x".formatted(one));
+          } else {
+            quoted.append((char) one);
+          }
+        });
     return quoted.append('\'').toString();
   }
 }

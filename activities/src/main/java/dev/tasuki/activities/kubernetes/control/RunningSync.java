@@ -58,10 +58,9 @@ public record RunningSync(JsonNode application) {
     return result()
         .path("resources")
         .valueStream()
-        .anyMatch(
-            one ->
-                object.equals(one.path("kind").asText() + "/" + one.path("name").asText())
-                    && one.path("status").asText().equals("Synced"));
+        .anyMatch(one ->
+            object.equals(one.path("kind").asText() + "/" + one.path("name").asText())
+                && one.path("status").asText().equals("Synced"));
   }
 
   /** Its revision, its start, and what Argo CD says that it waits for. */

@@ -181,13 +181,12 @@ final class Drain {
     List<Evicted> evicted = ledger.evicted();
     List<Blocked> blocked =
         open.values().stream()
-            .map(
-                drained ->
-                    new Blocked(
-                        drained.pod().getMetadata().getNamespace(),
-                        drained.pod().getMetadata().getName(),
-                        drained.budget(),
-                        AnswerLimits.text(drained.reason())))
+            .map(drained ->
+                new Blocked(
+                    drained.pod().getMetadata().getNamespace(),
+                    drained.pod().getMetadata().getName(),
+                    drained.budget(),
+                    AnswerLimits.text(drained.reason())))
             .toList();
     long count = evicted.size();
     boolean changed = count > 0 || open.values().stream().anyMatch(DrainedPod::ours);

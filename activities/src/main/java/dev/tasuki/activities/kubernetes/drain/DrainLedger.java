@@ -123,13 +123,12 @@ final class DrainLedger {
     List<Text> waiting =
         open.stream()
             .filter(drained -> !drained.budget().isEmpty())
-            .map(
-                drained ->
-                    Text.of(
-                        "drain.waits-for-budget",
-                        PodFields.nameOf(drained.pod()),
-                        drained.budget(),
-                        AnswerLimits.text(drained.reason())))
+            .map(drained ->
+                Text.of(
+                    "drain.waits-for-budget",
+                    PodFields.nameOf(drained.pod()),
+                    drained.budget(),
+                    AnswerLimits.text(drained.reason())))
             .toList();
     return waiting.isEmpty() ? count : count.then(Text.sentences(ShortList.ofTexts(waiting, 3)));
   }

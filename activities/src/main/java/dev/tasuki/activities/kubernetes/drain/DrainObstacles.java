@@ -65,10 +65,9 @@ final class DrainObstacles {
     }
     return covering.stream()
         .filter(budget -> Budgets.refuses(budget, pod))
-        .map(
-            budget ->
-                "budget %s/%s allows no disruption now"
-                    .formatted(budget.getMetadata().getNamespace(), budget.getMetadata().getName()))
+        .map(budget ->
+            "budget %s/%s allows no disruption now"
+                .formatted(budget.getMetadata().getNamespace(), budget.getMetadata().getName()))
         .findFirst();
   }
 
@@ -86,10 +85,9 @@ final class DrainObstacles {
   private static boolean toleratesAll(Pod pod) {
     return pod.getSpec().getTolerations() != null
         && pod.getSpec().getTolerations().stream()
-            .anyMatch(
-                one ->
-                    "Exists".equals(one.getOperator())
-                        && (one.getKey() == null || one.getKey().isEmpty())
-                        && (one.getEffect() == null || !"NoExecute".equals(one.getEffect())));
+            .anyMatch(one ->
+                "Exists".equals(one.getOperator())
+                    && (one.getKey() == null || one.getKey().isEmpty())
+                    && (one.getEffect() == null || !"NoExecute".equals(one.getEffect())));
   }
 }

@@ -89,17 +89,12 @@ final class Evictions {
       case 409 -> new Answer.Changed(KubernetesFailures.text(e));
       case 429 ->
           cause(e, "DisruptionBudget")
-              .<Answer>map(
-                  cause ->
-                      new Answer.Forbidden(
-                          budget(cause.getMessage() + " " + KubernetesFailures.text(e)),
-                          cause.getMessage() == null
-                              ? KubernetesFailures.text(e)
-                              : cause.getMessage()))
-              .orElseGet(
-                  () ->
-                      new Answer.SlowDown(
-                          KubernetesFailures.retryAfter(e.getStatus()).orElse(SLOWER)));
+              .<Answer>map(cause ->
+                  new Answer.Forbidden(
+                      budget(cause.getMessage() + " " + KubernetesFailures.text(e)),
+                      cause.getMessage() == null ? KubernetesFailures.text(e) : cause.getMessage()))
+              .orElseGet(() ->
+                  new Answer.SlowDown(KubernetesFailures.retryAfter(e.getStatus()).orElse(SLOWER)));
       case 403 -> {
         if (cause(e, "NamespaceTerminating").isEmpty()) {
           throw e;

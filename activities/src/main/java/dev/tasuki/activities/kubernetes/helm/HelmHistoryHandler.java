@@ -63,15 +63,14 @@ public record HelmHistoryHandler(ToolJob tool) implements PreparingHandler<Input
   static List<Revision> revisions(JsonNode answer) {
     return answer
         .valueStream()
-        .map(
-            one ->
-                new Revision(
-                    one.path("revision").asLong(),
-                    FlatFields.text(one.path("status").asText(), 64),
-                    FlatFields.text(one.path("chart").asText(), FlatFields.NAME),
-                    FlatFields.text(one.path("app_version").asText(), FlatFields.NAME),
-                    FlatFields.text(one.path("updated").asText(), 64),
-                    FlatFields.message(one.path("description").asText())))
+        .map(one ->
+            new Revision(
+                one.path("revision").asLong(),
+                FlatFields.text(one.path("status").asText(), 64),
+                FlatFields.text(one.path("chart").asText(), FlatFields.NAME),
+                FlatFields.text(one.path("app_version").asText(), FlatFields.NAME),
+                FlatFields.text(one.path("updated").asText(), 64),
+                FlatFields.message(one.path("description").asText())))
         .sorted(Comparator.comparingLong(Revision::revision).reversed())
         .collect(AlterationLog.atMost(MOST));
   }

@@ -96,13 +96,12 @@ public record CheckMeshHandler(ToolJob tool) implements PreparingHandler<Input, 
         .path("checks")
         .valueStream()
         .filter(check -> !check.path("result").asText().equals("success"))
-        .map(
-            check ->
-                finding(
-                    check.path("result").asText(),
-                    category.path("categoryName").asText(),
-                    "",
-                    check.path("description").asText() + ": " + check.path("error").asText()));
+        .map(check ->
+            finding(
+                check.path("result").asText(),
+                category.path("categoryName").asText(),
+                "",
+                check.path("description").asText() + ": " + check.path("error").asText()));
   }
 
   /** A level that no tool is known to write counts as an error. */

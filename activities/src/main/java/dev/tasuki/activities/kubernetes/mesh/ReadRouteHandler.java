@@ -41,11 +41,10 @@ public record ReadRouteHandler(KubernetesClients clients) implements ReadingHand
     KubernetesClient client = clients.reading(attempt.call());
     List<Found> found =
         Stream.of(RouteKind.values())
-            .flatMap(
-                kind ->
-                    list(client, kind.apiVersion, kind.kind, input.namespace()).stream()
-                        .filter(route -> kind.serves(route, input.service()))
-                        .map(route -> new Found(kind, route)))
+            .flatMap(kind ->
+                list(client, kind.apiVersion, kind.kind, input.namespace()).stream()
+                    .filter(route -> kind.serves(route, input.service()))
+                    .map(route -> new Found(kind, route)))
             .limit(100)
             .toList();
     if (found.isEmpty()) {
@@ -58,18 +57,16 @@ public record ReadRouteHandler(KubernetesClients clients) implements ReadingHand
             .map(one -> one.kind().kind + "/" + one.route().getMetadata().getName())
             .toList(),
         first.kind().backends(first.route()).stream()
-            .map(
-                one -> {
-                  Counted counted =
-                      counts.computeIfAbsent(
-                          one.name(), _ -> count(client, input.namespace(), one));
-                  return new Destination(
-                      one.rule(),
-                      FlatFields.text(one.name(), 320),
-                      one.weight(),
-                      counted.ready(),
-                      counted.pods());
-                })
+            .map(one -> {
+              Counted counted =
+                  counts.computeIfAbsent(one.name(), _ -> count(client, input.namespace(), one));
+              return new Destination(
+                  one.rule(),
+                  FlatFields.text(one.name(), 320),
+                  one.weight(),
+                  counted.ready(),
+                  counted.pods());
+            })
             .collect(AlterationLog.atMost(200)),
         ManagingTools.of(first.route()));
   }
@@ -90,9 +87,8 @@ public record ReadRouteHandler(KubernetesClients clients) implements ReadingHand
     if (!backend.subset().isEmpty()) {
       var rules =
           list(client, RouteKind.ISTIO.apiVersion, "DestinationRule", namespace).stream()
-              .filter(
-                  rule ->
-                      RouteKind.local(Tree.text(rule, "spec", "host"), rule).equals(backend.host()))
+              .filter(rule ->
+                  RouteKind.local(Tree.text(rule, "spec", "host"), rule).equals(backend.host()))
               .toList();
       if (rules.isEmpty()) {
         // It may stand in the namespace of a client, or of Istio.

@@ -44,10 +44,9 @@ enum RouteKind {
         || Tree.texts(route, "spec", "hosts").stream()
             .anyMatch(host -> local(host, route).equals(service))
         || Tree.maps(route, "spec", "parentRefs").stream()
-            .anyMatch(
-                parent ->
-                    Tree.text(parent, "kind").equals("Service")
-                        && Tree.text(parent, "name").equals(service));
+            .anyMatch(parent ->
+                Tree.text(parent, "kind").equals("Service")
+                    && Tree.text(parent, "name").equals(service));
   }
 
   List<Backend> backends(GenericKubernetesResource route) {

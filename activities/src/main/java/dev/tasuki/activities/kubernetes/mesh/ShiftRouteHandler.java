@@ -55,12 +55,11 @@ public record ShiftRouteHandler(KubernetesClients clients)
     List<Text> effects =
         IntStream.range(0, wanted.size())
             .filter(i -> wanted.get(i) != backends.get(i).weight())
-            .mapToObj(
-                i ->
-                    Text.literal(
-                        "%s: %d → %d"
-                            .formatted(
-                                shown(backends.get(i)), backends.get(i).weight(), wanted.get(i))))
+            .mapToObj(i ->
+                Text.literal(
+                    "%s: %d → %d"
+                        .formatted(
+                            shown(backends.get(i)), backends.get(i).weight(), wanted.get(i))))
             .toList();
     if (effects.isEmpty()) {
       // A lost attempt may have moved them, and then an undo has to put them back.

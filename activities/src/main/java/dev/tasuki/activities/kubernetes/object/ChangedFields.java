@@ -31,12 +31,9 @@ public record ChangedFields(ObjectPlace place, List<String> pointers, boolean ro
       return Stream.of(above);
     }
     return map.entrySet().stream()
-        .flatMap(
-            field ->
-                pointers(
-                    above
-                        + "/"
-                        + String.valueOf(field.getKey()).replace("~", "~0").replace("/", "~1"),
-                    field.getValue()));
+        .flatMap(field ->
+            pointers(
+                above + "/" + String.valueOf(field.getKey()).replace("~", "~0").replace("/", "~1"),
+                field.getValue()));
   }
 }

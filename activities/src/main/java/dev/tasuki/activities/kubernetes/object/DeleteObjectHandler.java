@@ -169,9 +169,8 @@ public record DeleteObjectHandler(KubernetesClients clients, InstantSource clock
     List<String> unexpected =
         input
             .expectFinalizers()
-            .map(
-                expected ->
-                    finalizers(there).stream().filter(name -> !expected.contains(name)).toList())
+            .map(expected ->
+                finalizers(there).stream().filter(name -> !expected.contains(name)).toList())
             .orElse(List.of());
     if (!unexpected.isEmpty()) {
       throw new RunbookException(

@@ -55,22 +55,19 @@ final class GivenFields {
 
   private static void withoutNull(String action, String input, String path, Object value) {
     if (value instanceof Map<?, ?> map) {
-      map.forEach(
-          (key, inner) -> {
-            String at = path.isEmpty() ? String.valueOf(key) : path + "." + key;
-            if (inner == null) {
-              throw invalid(
-                  action, input, Text.of("fields.null", at), Text.of("fields.no-removal"));
-            }
-            withoutNull(action, input, at, inner);
-          });
+      map.forEach((key, inner) -> {
+        String at = path.isEmpty() ? String.valueOf(key) : path + "." + key;
+        if (inner == null) {
+          throw invalid(action, input, Text.of("fields.null", at), Text.of("fields.no-removal"));
+        }
+        withoutNull(action, input, at, inner);
+      });
     } else if (value instanceof Collection<?> list) {
-      list.forEach(
-          inner -> {
-            if (inner != null) {
-              withoutNull(action, input, path + "[]", inner);
-            }
-          });
+      list.forEach(inner -> {
+        if (inner != null) {
+          withoutNull(action, input, path + "[]", inner);
+        }
+      });
     }
   }
 

@@ -177,11 +177,8 @@ public final class OneObject {
     KubernetesClient client = clients.of(cluster, Identity.READ);
     // The client answers null for a 404.
     return Optional.ofNullable(client.raw(place.path(client) + "/" + subresource))
-        .map(
-            text ->
-                client
-                    .getKubernetesSerialization()
-                    .unmarshal(text, GenericKubernetesResource.class))
+        .map(text ->
+            client.getKubernetesSerialization().unmarshal(text, GenericKubernetesResource.class))
         .orElseThrow(this::notFound);
   }
 

@@ -106,14 +106,13 @@ final class RunProtections {
             .toList();
     return !writers.isEmpty()
         && writers.stream()
-            .noneMatch(
-                entry ->
-                    entry.path("manager").asText().equals(OneObject.FIELD_MANAGER)
-                        // Tasuki hands a field of a chart back to Helm.
-                        || HelmFields.isHelm(entry)
-                        || entry
-                            .at("/fieldsV1/f:metadata/f:annotations")
-                            .has("f:" + protection.annotation()));
+            .noneMatch(entry ->
+                entry.path("manager").asText().equals(OneObject.FIELD_MANAGER)
+                    // Tasuki hands a field of a chart back to Helm.
+                    || HelmFields.isHelm(entry)
+                    || entry
+                        .at("/fieldsV1/f:metadata/f:annotations")
+                        .has("f:" + protection.annotation()));
   }
 
   private void checkTaints(JsonNode after) {
@@ -130,10 +129,9 @@ final class RunProtections {
           after
               .at("/spec/taints")
               .valueStream()
-              .anyMatch(
-                  one ->
-                      Stream.of("key", "value", "effect")
-                          .allMatch(part -> one.path(part).equals(taint.path(part))));
+              .anyMatch(one ->
+                  Stream.of("key", "value", "effect")
+                      .allMatch(part -> one.path(part).equals(taint.path(part))));
       if (isAnothers(owner)
           && !(stays
               && owner.equals(taintOwner(annotation(after, TaintNode.OWNERS_ANNOTATION), shown)))) {

@@ -64,10 +64,9 @@ final class OpenPolicies {
   static List<String> names(List<NetworkPolicy> policies, Map<String, String> labels) {
     return policies.stream()
         .filter(policy -> policy.getSpec() != null && allows(policy.getSpec()))
-        .filter(
-            policy ->
-                LabelSelectors.fits(
-                    Json.mapper().valueToTree(policy.getSpec().getPodSelector()), labels))
+        .filter(policy ->
+            LabelSelectors.fits(
+                Json.mapper().valueToTree(policy.getSpec().getPodSelector()), labels))
         .map(policy -> policy.getMetadata().getName())
         .sorted()
         .toList();

@@ -135,12 +135,11 @@ final class Quarantine {
     }
     label(pod)
         .filter(other -> !other.equals(incident))
-        .ifPresent(
-            other -> {
-              throw new RunbookException(
-                  RunbookError.TARGET_CONFLICT,
-                  Text.of("quarantine.taken", shown, AnswerLimits.text(other)));
-            });
+        .ifPresent(other -> {
+          throw new RunbookException(
+              RunbookError.TARGET_CONFLICT,
+              Text.of("quarantine.taken", shown, AnswerLimits.text(other)));
+        });
   }
 
   private static Optional<String> label(GenericKubernetesResource pod) {

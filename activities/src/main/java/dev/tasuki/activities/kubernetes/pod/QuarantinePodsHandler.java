@@ -46,12 +46,11 @@ public record QuarantinePodsHandler(KubernetesClients clients)
   private static void rehearse(
       Quarantine quarantine, SortedMap<String, GenericKubernetesResource> there) {
     var _ = quarantine.policy().rehearseApply(quarantine.manifest(), false);
-    there.forEach(
-        (name, pod) -> {
-          if (!quarantine.holds(pod)) {
-            var _ = quarantine.pod(name).rehearseMerge(pod, quarantine.putting(pod, ""), "");
-          }
-        });
+    there.forEach((name, pod) -> {
+      if (!quarantine.holds(pod)) {
+        var _ = quarantine.pod(name).rehearseMerge(pod, quarantine.putting(pod, ""), "");
+      }
+    });
   }
 
   private List<Text> effects(

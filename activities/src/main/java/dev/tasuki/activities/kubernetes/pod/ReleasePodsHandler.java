@@ -96,12 +96,10 @@ public record ReleasePodsHandler(KubernetesClients clients)
     return quarantine
         .policy()
         .find()
-        .filter(
-            policy ->
-                quarantine
-                    .policy()
-                    .deleteAnyVersion(
-                        policy.getMetadata().getUid(), "Background", Optional.empty()))
+        .filter(policy ->
+            quarantine
+                .policy()
+                .deleteAnyVersion(policy.getMetadata().getUid(), "Background", Optional.empty()))
         .isPresent();
   }
 

@@ -104,14 +104,13 @@ public final class ApiCalls {
   /** Closes the response body to stop any read in progress. */
   private static void giveUp(CompletableFuture<HttpResponse<InputStream>> sent) {
     var _ =
-        sent.thenAccept(
-            response -> {
-              try {
-                body(response).close();
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
+        sent.thenAccept(response -> {
+          try {
+            body(response).close();
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
     sent.cancel(true);
   }
 

@@ -53,11 +53,9 @@ public final class ApiPaths {
   static ResourceDefinitionContext discovered(
       KubernetesClient client, String apiVersion, String kind) {
     return served(client, apiVersion, kind)
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.TARGET_NOT_FOUND,
-                    Text.of("cluster.no-resource", kind, apiVersion)));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.TARGET_NOT_FOUND, Text.of("cluster.no-resource", kind, apiVersion)));
   }
 
   /** Empty if the cluster does not serve the kind in this version. */
@@ -65,19 +63,17 @@ public final class ApiPaths {
       KubernetesClient client, String apiVersion, String kind) {
     APIResourceList known = client.getApiResources(apiVersion);
     return Optional.ofNullable(known)
-        .flatMap(
-            list ->
-                list.getResources().stream()
-                    .filter(resource -> kind.equals(resource.getKind()))
-                    .filter(resource -> !resource.getName().contains("/"))
-                    .findFirst())
-        .map(
-            (APIResource resource) ->
-                definition(
-                    apiVersion,
-                    kind,
-                    resource.getName(),
-                    Boolean.TRUE.equals(resource.getNamespaced())));
+        .flatMap(list ->
+            list.getResources().stream()
+                .filter(resource -> kind.equals(resource.getKind()))
+                .filter(resource -> !resource.getName().contains("/"))
+                .findFirst())
+        .map((APIResource resource) ->
+            definition(
+                apiVersion,
+                kind,
+                resource.getName(),
+                Boolean.TRUE.equals(resource.getNamespaced())));
   }
 
   /**

@@ -46,9 +46,8 @@ public final class ListChoices
         CacheBuilder.newBuilder()
             .expireAfterWrite(Duration.ofSeconds(30))
             .build(
-                CacheLoader.from(
-                    (Source source) ->
-                        names(clusters.of(source.cluster(), Identity.READ), source.nodes())));
+                CacheLoader.from((Source source) ->
+                    names(clusters.of(source.cluster(), Identity.READ), source.nodes())));
   }
 
   @Override

@@ -101,11 +101,8 @@ public record InspectSecretHandler(KubernetesClients clients)
         .flatMap(list -> external.list(list).stream())
         .map(entry -> entry.path("sourceRef"))
         .filter(source -> !source.has("generatorRef"))
-        .map(
-            source ->
-                source.has("storeRef")
-                    ? source.path("storeRef")
-                    : external.at("/spec/secretStoreRef"))
+        .map(source ->
+            source.has("storeRef") ? source.path("storeRef") : external.at("/spec/secretStoreRef"))
         .map(store -> store.path("kind").asText("SecretStore") + "/" + store.path("name").asText())
         .findFirst()
         .orElse("");

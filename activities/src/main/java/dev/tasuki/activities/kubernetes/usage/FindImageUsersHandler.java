@@ -105,11 +105,9 @@ public record FindImageUsersHandler(KubernetesClients clients)
     for (Pod pod : inventory.pods(namespace)) {
       if (!pod.quarantined()) {
         ClusterInventory.containers(pod.resource())
-            .forEach(
-                (pointer, container) ->
-                    all.add(
-                        new Seen(
-                            pod.resource(), pod.workload(), pointer, imageId(pod, container))));
+            .forEach((pointer, container) ->
+                all.add(
+                    new Seen(pod.resource(), pod.workload(), pointer, imageId(pod, container))));
       }
     }
     for (ApiObject workload : inventory.workloads(namespace)) {

@@ -62,10 +62,8 @@ public record FindOutdatedNodesHandler(KubernetesClients clients)
     }
     return inventory.custom("karpenter.sh", "NodeClaim", "").stream()
         .filter(claim -> claim.condition("Drifted", "True").isPresent())
-        .map(
-            claim ->
-                new Claim(
-                    claim.name(), claim.text("/metadata/uid"), claim.text("/status/nodeName")))
+        .map(claim ->
+            new Claim(claim.name(), claim.text("/metadata/uid"), claim.text("/status/nodeName")))
         .filter(claim -> nodes.contains(claim.node()))
         .toList();
   }

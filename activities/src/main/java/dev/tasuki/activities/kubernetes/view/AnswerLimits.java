@@ -47,14 +47,13 @@ public final class AnswerLimits {
     StringBuilder ascii = new StringBuilder();
     text.codePoints()
         .limit(TEXT)
-        .forEach(
-            point -> {
-              if (point >= ' ' && point <= '~') {
-                ascii.appendCodePoint(point);
-              } else {
-                ascii.append("\\u%04x".formatted(point));
-              }
-            });
+        .forEach(point -> {
+          if (point >= ' ' && point <= '~') {
+            ascii.appendCodePoint(point);
+          } else {
+            ascii.append("\\u%04x".formatted(point));
+          }
+        });
     int length = text.codePointCount(0, text.length());
     return length <= TEXT
         ? ascii.toString()

@@ -81,11 +81,8 @@ public final class ChangeMark {
   /** An item that has only moved within its list is not replaced. */
   private static JsonNode counterpart(JsonNode item, int index, JsonNode list) {
     return list.valueStream()
-        .filter(
-            other ->
-                item.has("name")
-                    ? item.path("name").equals(other.path("name"))
-                    : item.equals(other))
+        .filter(other ->
+            item.has("name") ? item.path("name").equals(other.path("name")) : item.equals(other))
         .findFirst()
         .orElse(list.path(index));
   }
@@ -99,10 +96,9 @@ public final class ChangeMark {
         && fields
             .propertyStream()
             .limit(MOST_FIELDS)
-            .allMatch(
-                field ->
-                    field.getKey().startsWith("/")
-                        && field.getValue().asText().equals(digest(after, field.getKey())));
+            .allMatch(field ->
+                field.getKey().startsWith("/")
+                    && field.getValue().asText().equals(digest(after, field.getKey())));
   }
 
   /**
@@ -114,15 +110,11 @@ public final class ChangeMark {
     return mark.path("fields")
         .propertyStream()
         .limit(MOST_FIELDS)
-        .filter(
-            field ->
-                field.getKey().startsWith("/")
-                    && field.getValue().asText().equals(digest(object, field.getKey())))
-        .flatMap(
-            field ->
-                writer(object, field.getKey())
-                    .map(by -> revert(object, field.getKey(), by))
-                    .stream())
+        .filter(field ->
+            field.getKey().startsWith("/")
+                && field.getValue().asText().equals(digest(object, field.getKey())))
+        .flatMap(field ->
+            writer(object, field.getKey()).map(by -> revert(object, field.getKey(), by)).stream())
         .findFirst();
   }
 

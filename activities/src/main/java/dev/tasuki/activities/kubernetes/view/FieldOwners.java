@@ -60,10 +60,8 @@ public final class FieldOwners {
     JsonNode item = value.path(rest.getMatchingIndex());
     return owned
         .propertyStream()
-        .anyMatch(
-            entry ->
-                isKeyOf(entry.getKey(), item)
-                    && owns(entry.getValue(), item, rest.tail(), orWhole));
+        .anyMatch(entry ->
+            isKeyOf(entry.getKey(), item) && owns(entry.getValue(), item, rest.tail(), orWhole));
   }
 
   private static boolean isKeyOf(String key, JsonNode item) {

@@ -48,11 +48,10 @@ final class FlatAccess {
 
   private static List<String> subjects(List<Subject> subjects) {
     return subjects.stream()
-        .map(
-            one ->
-                one.getNamespace() == null
-                    ? one.getKind() + "/" + one.getName()
-                    : one.getKind() + "/" + one.getNamespace() + "/" + one.getName())
+        .map(one ->
+            one.getNamespace() == null
+                ? one.getKind() + "/" + one.getName()
+                : one.getKind() + "/" + one.getNamespace() + "/" + one.getName())
         .map(text -> FlatFields.text(text, FlatFields.TEXT))
         .collect(AlterationLog.atMost(SUBJECTS));
   }
@@ -65,13 +64,12 @@ final class FlatAccess {
     return of(
         head,
         configuration.getWebhooks().stream()
-            .map(
-                one ->
-                    new Webhook(
-                        one.getName(),
-                        one.getClientConfig(),
-                        fails(one.getFailurePolicy()),
-                        seconds(one.getTimeoutSeconds())))
+            .map(one ->
+                new Webhook(
+                    one.getName(),
+                    one.getClientConfig(),
+                    fails(one.getFailurePolicy()),
+                    seconds(one.getTimeoutSeconds())))
             .toList());
   }
 
@@ -79,13 +77,12 @@ final class FlatAccess {
     return of(
         head,
         configuration.getWebhooks().stream()
-            .map(
-                one ->
-                    new Webhook(
-                        one.getName(),
-                        one.getClientConfig(),
-                        fails(one.getFailurePolicy()),
-                        seconds(one.getTimeoutSeconds())))
+            .map(one ->
+                new Webhook(
+                    one.getName(),
+                    one.getClientConfig(),
+                    fails(one.getFailurePolicy()),
+                    seconds(one.getTimeoutSeconds())))
             .toList());
   }
 

@@ -94,11 +94,10 @@ final class FlatPods {
     return containers.stream()
         .flatMap(one -> Stream.ofNullable(one.getLastState()).flatMap(FlatPods::ended))
         .max(BY_TIME)
-        .or(
-            () ->
-                containers.stream()
-                    .flatMap(one -> Stream.ofNullable(one.getState()).flatMap(FlatPods::ended))
-                    .max(BY_TIME));
+        .or(() ->
+            containers.stream()
+                .flatMap(one -> Stream.ofNullable(one.getState()).flatMap(FlatPods::ended))
+                .max(BY_TIME));
   }
 
   private static Stream<ContainerStateTerminated> ended(ContainerState state) {

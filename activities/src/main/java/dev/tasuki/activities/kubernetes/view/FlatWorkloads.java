@@ -170,9 +170,8 @@ final class FlatWorkloads {
     Map<String, String> labels = object.getMetadata().getLabels();
     Map<String, String> annotations = object.getMetadata().getAnnotations();
     return GITOPS.stream()
-        .anyMatch(
-            key ->
-                (labels != null && labels.containsKey(key))
-                    || (annotations != null && annotations.containsKey(key)));
+        .anyMatch(key ->
+            (labels != null && labels.containsKey(key))
+                || (annotations != null && annotations.containsKey(key)));
   }
 }

@@ -181,19 +181,18 @@ public final class ObjectDifferences {
     StringBuilder plain = new StringBuilder();
     text.codePoints()
         .limit(most)
-        .forEach(
-            point -> {
-              int type = Character.getType(point);
-              if (Character.isISOControl(point)
-                  || type == Character.FORMAT
-                  || type == Character.LINE_SEPARATOR
-                  || type == Character.PARAGRAPH_SEPARATOR
-                  || type == Character.SURROGATE) {
-                plain.append("\\u%04x".formatted(point));
-              } else {
-                plain.appendCodePoint(point);
-              }
-            });
+        .forEach(point -> {
+          int type = Character.getType(point);
+          if (Character.isISOControl(point)
+              || type == Character.FORMAT
+              || type == Character.LINE_SEPARATOR
+              || type == Character.PARAGRAPH_SEPARATOR
+              || type == Character.SURROGATE) {
+            plain.append("\\u%04x".formatted(point));
+          } else {
+            plain.appendCodePoint(point);
+          }
+        });
     return text.codePointCount(0, text.length()) <= most
         ? plain.toString()
         : plain.append('…').toString();

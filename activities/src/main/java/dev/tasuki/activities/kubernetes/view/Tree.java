@@ -30,12 +30,11 @@ public final class Tree {
   public static SortedMap<String, Object> map(@Nullable Object tree, String... path) {
     SortedMap<String, Object> copy = new TreeMap<>();
     if (at(tree, path).orElse(null) instanceof Map<?, ?> map) {
-      map.forEach(
-          (key, value) -> {
-            if (value != null) {
-              copy.put(String.valueOf(key), value);
-            }
-          });
+      map.forEach((key, value) -> {
+        if (value != null) {
+          copy.put(String.valueOf(key), value);
+        }
+      });
     }
     return copy;
   }

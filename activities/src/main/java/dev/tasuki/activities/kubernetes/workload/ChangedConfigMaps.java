@@ -30,12 +30,11 @@ final class ChangedConfigMaps {
   static List<Text> since(KubernetesClient client, List<Pod> serving) {
     return serving.stream()
         .min(Comparator.comparing(PodHealth::created))
-        .map(
-            oldest ->
-                references(Json.tree(oldest.getSpec()))
-                    .flatMap(reference -> change(client, oldest, reference).stream())
-                    .distinct()
-                    .toList())
+        .map(oldest ->
+            references(Json.tree(oldest.getSpec()))
+                .flatMap(reference -> change(client, oldest, reference).stream())
+                .distinct()
+                .toList())
         .map(lines -> Effects.first(SHOWN, lines))
         .orElse(List.of());
   }
@@ -46,11 +45,10 @@ final class ChangedConfigMaps {
       case Map<?, ?> map ->
           map.entrySet().stream()
               .filter(field -> field.getValue() != null)
-              .flatMap(
-                  field ->
-                      REFERENCES.contains(String.valueOf(field.getKey()))
-                          ? Stream.<Object>of(field.getValue())
-                          : references(field.getValue()));
+              .flatMap(field ->
+                  REFERENCES.contains(String.valueOf(field.getKey()))
+                      ? Stream.<Object>of(field.getValue())
+                      : references(field.getValue()));
       case List<?> list -> list.stream().flatMap(ChangedConfigMaps::references);
       default -> Stream.empty();
     };

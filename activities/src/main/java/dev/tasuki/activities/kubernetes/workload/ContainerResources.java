@@ -55,17 +55,16 @@ record ContainerResources(SortedMap<String, String> amounts) {
         .filter(one -> Tree.text(one, "name").equals(container))
         .findFirst()
         .map(ContainerResources::of)
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.TARGET_INVALID,
-                    Text.of(
-                        "container.unknown",
-                        whose,
-                        container,
-                        all.stream()
-                            .map(one -> Tree.text(one, "name"))
-                            .collect(Collectors.joining(", ")))));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.TARGET_INVALID,
+                Text.of(
+                    "container.unknown",
+                    whose,
+                    container,
+                    all.stream()
+                        .map(one -> Tree.text(one, "name"))
+                        .collect(Collectors.joining(", ")))));
   }
 
   private static ContainerResources of(SortedMap<String, Object> container) {
@@ -107,12 +106,11 @@ record ContainerResources(SortedMap<String, String> amounts) {
   SortedMap<String, Object> patch(String container) {
     SortedMap<String, @Nullable Object> requests = new TreeMap<>();
     SortedMap<String, @Nullable Object> limits = new TreeMap<>();
-    amounts.forEach(
-        (key, amount) -> {
-          String[] path = key.split("\\.", 2);
-          (path[0].equals("requests") ? requests : limits)
-              .put(path[1], amount.equals(NONE) ? null : amount);
-        });
+    amounts.forEach((key, amount) -> {
+      String[] path = key.split("\\.", 2);
+      (path[0].equals("requests") ? requests : limits)
+          .put(path[1], amount.equals(NONE) ? null : amount);
+    });
     SortedMap<String, Object> resources = new TreeMap<>();
     if (!requests.isEmpty()) {
       resources.put("requests", requests);

@@ -38,10 +38,9 @@ public record CopyJobHandler(KubernetesClients clients) implements ObjectHandler
     GenericKubernetesResource source = job.beside("Job", name).getToChange(contract().name());
     boolean failed =
         Tree.maps(source.getAdditionalProperties(), "status", "conditions").stream()
-            .anyMatch(
-                condition ->
-                    Tree.text(condition, "type").equals("Failed")
-                        && Tree.text(condition, "status").equals("True"));
+            .anyMatch(condition ->
+                Tree.text(condition, "type").equals("Failed")
+                    && Tree.text(condition, "status").equals("True"));
     if (!failed || !source.getMetadata().getOwnerReferences().isEmpty()) {
       throw new RunbookException(RunbookError.TARGET_INVALID, Text.of("job.no-copy", name));
     }

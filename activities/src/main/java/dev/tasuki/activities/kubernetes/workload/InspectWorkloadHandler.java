@@ -106,10 +106,8 @@ public record InspectWorkloadHandler(KubernetesClients clients, InstantSource cl
             MOST)
         .stream()
         .filter(budget -> budget.getStatus() != null && budget.getSpec().getSelector() != null)
-        .filter(
-            budget ->
-                LabelSelectors.fits(
-                    Json.mapper().valueToTree(budget.getSpec().getSelector()), labels))
+        .filter(budget ->
+            LabelSelectors.fits(Json.mapper().valueToTree(budget.getSpec().getSelector()), labels))
         .mapToLong(budget -> FlatFields.number(budget.getStatus().getDesiredHealthy()))
         .map(healthy -> Math.max(1, healthy)) // A budget for drains does not ask for an outage.
         .max()

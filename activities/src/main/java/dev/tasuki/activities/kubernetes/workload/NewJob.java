@@ -38,9 +38,8 @@ record NewJob(KubernetesClients clients, Attempt attempt, String namespace, Stri
     return attempt
         .call()
         .approvedFacts()
-        .flatMap(
-            facts ->
-                beside("Job", name).find().filter(this::isOurs).map(there -> exists(facts, there)));
+        .flatMap(facts ->
+            beside("Job", name).find().filter(this::isOurs).map(there -> exists(facts, there)));
   }
 
   Prepared<Output> from(

@@ -144,10 +144,8 @@ final class PodHealth {
       return quoting(Text.of("health.ended", name, said(why)), pod.getStatus().getMessage());
     }
     return stuck(pod)
-        .map(
-            waiting ->
-                quoting(
-                    Text.of("health.stuck", name, said(waiting.getReason())), waiting.getMessage()))
+        .map(waiting ->
+            quoting(Text.of("health.stuck", name, said(waiting.getReason())), waiting.getMessage()))
         .or(() -> lastCrash(pod).map(crash -> crashed(client, pod, crash)))
         .or(() -> unscheduled(pod))
         .orElseGet(() -> Text.of("health.not-ready", name));
@@ -157,10 +155,8 @@ final class PodHealth {
     return pod.getStatus().getConditions().stream()
         .filter(one -> "PodScheduled".equals(one.getType()) && "False".equals(one.getStatus()))
         .findFirst()
-        .map(
-            one ->
-                quoting(
-                    Text.of("health.unscheduled", pod.getMetadata().getName()), one.getMessage()));
+        .map(one ->
+            quoting(Text.of("health.unscheduled", pod.getMetadata().getName()), one.getMessage()));
   }
 
   private static Text crashed(KubernetesClient client, Pod pod, Crash crash) {

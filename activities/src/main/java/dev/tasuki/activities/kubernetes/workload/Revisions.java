@@ -51,20 +51,19 @@ final class Revisions {
     return all.stream()
         .filter(one -> asked == 0 ? !template(one).equals(present) : one.number() == asked)
         .max(Comparator.comparingLong(Revision::number))
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.TARGET_INVALID,
-                    asked == 0
-                        ? Text.of("revision.none", place.shown())
-                        : Text.of(
-                            "revision.unknown",
-                            place.shown(),
-                            asked,
-                            all.stream()
-                                .map(one -> String.valueOf(one.number()))
-                                .sorted()
-                                .collect(Collectors.joining(", ")))));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.TARGET_INVALID,
+                asked == 0
+                    ? Text.of("revision.none", place.shown())
+                    : Text.of(
+                        "revision.unknown",
+                        place.shown(),
+                        asked,
+                        all.stream()
+                            .map(one -> String.valueOf(one.number()))
+                            .sorted()
+                            .collect(Collectors.joining(", ")))));
   }
 
   List<Revision> of(GenericKubernetesResource workload) {

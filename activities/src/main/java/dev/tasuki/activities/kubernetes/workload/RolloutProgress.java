@@ -31,10 +31,9 @@ record RolloutProgress(
     boolean failed =
         seen
             && Tree.list(all, "status", "conditions").stream()
-                .anyMatch(
-                    one ->
-                        Tree.text(one, "type").equals("Progressing")
-                            && Tree.text(one, "reason").equals("ProgressDeadlineExceeded"));
+                .anyMatch(one ->
+                    Tree.text(one, "type").equals("Progressing")
+                        && Tree.text(one, "reason").equals("ProgressDeadlineExceeded"));
     String because = notSeen(seen);
     if (because.isEmpty() && failed) {
       because = "its progress deadline is over";

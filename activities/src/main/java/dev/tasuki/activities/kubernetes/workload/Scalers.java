@@ -39,13 +39,12 @@ final class Scalers {
 
   private Optional<String> scaledObject(ObjectPlace workload) {
     return scaledObjects(workload.namespace()).stream()
-        .filter(
-            one -> {
-              String kind = Tree.text(one, "spec", "scaleTargetRef", "kind");
-              // It is a Deployment where it does not say.
-              return workload.kind().equals(kind.isEmpty() ? "Deployment" : kind)
-                  && workload.name().equals(Tree.text(one, "spec", "scaleTargetRef", "name"));
-            })
+        .filter(one -> {
+          String kind = Tree.text(one, "spec", "scaleTargetRef", "kind");
+          // It is a Deployment where it does not say.
+          return workload.kind().equals(kind.isEmpty() ? "Deployment" : kind)
+              && workload.name().equals(Tree.text(one, "spec", "scaleTargetRef", "name"));
+        })
         .findFirst()
         .map(one -> SCALED_OBJECT + "/" + one.getMetadata().getName());
   }

@@ -70,10 +70,9 @@ public record SetResourcesHandler(KubernetesClients clients, InstantSource clock
           seen.facts(attempt), () -> effects, () -> judged(input, attempt, output));
     }
     Map<String, Object> noted =
-        earlier.orElseGet(
-            () ->
-                LiveLine.addTo(
-                    Map.of("uid", seen.uid(), BEFORE, seen.before().amounts()), seen.effect()));
+        earlier.orElseGet(() ->
+            LiveLine.addTo(
+                Map.of("uid", seen.uid(), BEFORE, seen.before().amounts()), seen.effect()));
     return Prepared.awaited(
             seen.facts(attempt),
             effects,

@@ -112,11 +112,10 @@ public record WorkloadHealthHandler(KubernetesClients clients, InstantSource clo
     Map<String, Eviction> byPod = new TreeMap<>();
     pods.all().stream()
         .filter(pod -> PodFields.finished(pod) && !PodFields.terminating(pod))
-        .forEach(
-            pod ->
-                byPod.put(
-                    pod.getMetadata().getUid(),
-                    new Eviction(PodHealth.endedAt(pod), PodHealth.problem(client, pod))));
+        .forEach(pod ->
+            byPod.put(
+                pod.getMetadata().getUid(),
+                new Eviction(PodHealth.endedAt(pod), PodHealth.problem(client, pod))));
     Pattern names = names(pods);
     for (Event event :
         Listing.all(

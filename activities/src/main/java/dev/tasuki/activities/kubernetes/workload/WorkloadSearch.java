@@ -42,10 +42,8 @@ record WorkloadSearch(KubernetesClients clients, Attempt attempt) {
         };
     return found
         .map(object -> above(object).orElse(object))
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.TARGET_NOT_FOUND, Text.of("workload.not-found", of)));
+        .orElseThrow(() ->
+            new RunbookException(RunbookError.TARGET_NOT_FOUND, Text.of("workload.not-found", of)));
   }
 
   /** The pod that an alert names has often been replaced. Its name begins with its owner's. */
@@ -53,21 +51,16 @@ record WorkloadSearch(KubernetesClients clients, Attempt attempt) {
     OneObject pod = object("Pod", namespace, name);
     String owner = name.substring(0, Math.max(0, name.lastIndexOf('-')));
     return pod.find()
-        .or(
-            () ->
-                Stream.of("ReplicaSet", "StatefulSet", "DaemonSet")
-                    .filter(
-                        kind ->
-                            !owner.isEmpty()
-                                && name.matches(
-                                    kind.equals("StatefulSet") ? ".*-[0-9]+" : ".*-[a-z0-9]{5}"))
-                    .flatMap(kind -> object(kind, namespace, owner).find().stream())
-                    .flatMap(
-                        found ->
-                            found.getKind().equals("ReplicaSet")
-                                ? owner(found).stream()
-                                : Stream.of(found))
-                    .findFirst())
+        .or(() ->
+            Stream.of("ReplicaSet", "StatefulSet", "DaemonSet")
+                .filter(kind ->
+                    !owner.isEmpty()
+                        && name.matches(
+                            kind.equals("StatefulSet") ? ".*-[0-9]+" : ".*-[a-z0-9]{5}"))
+                .flatMap(kind -> object(kind, namespace, owner).find().stream())
+                .flatMap(found ->
+                    found.getKind().equals("ReplicaSet") ? owner(found).stream() : Stream.of(found))
+                .findFirst())
         .orElseGet(pod::get);
   }
 
@@ -82,10 +75,8 @@ record WorkloadSearch(KubernetesClients clients, Attempt attempt) {
   private Optional<GenericKubernetesResource> owner(HasMetadata object) {
     return Metadata.controllerOf(object.getMetadata())
         .filter(owner -> owner.getApiVersion().equals("apps/v1"))
-        .flatMap(
-            owner ->
-                object(owner.getKind(), object.getMetadata().getNamespace(), owner.getName())
-                    .find())
+        .flatMap(owner ->
+            object(owner.getKind(), object.getMetadata().getNamespace(), owner.getName()).find())
         .filter(owner -> Metadata.ownedBy(object, owner.getMetadata().getUid()));
   }
 

@@ -50,10 +50,9 @@ public final class TaggedInstances {
     filters.add(filter("instance-state-name", "running"));
     tags.forEach((key, value) -> filters.add(filter("tag:" + key, value)));
     return describe(filters).stream()
-        .filter(
-            instance ->
-                further.entrySet().stream()
-                    .allMatch(tag -> has(instance, tag.getKey(), tag.getValue())))
+        .filter(instance ->
+            further.entrySet().stream()
+                .allMatch(tag -> has(instance, tag.getKey(), tag.getValue())))
         .map(instance -> instance.text("instanceId"))
         .sorted()
         .toList();
@@ -73,16 +72,14 @@ public final class TaggedInstances {
         describe(List.of(filter("instance-id", id))).stream()
             .filter(found -> !GONE.contains(found.text("state.name")))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new RunbookException(RunbookError.TARGET_NOT_FOUND, Text.of("hosts.gone", id)));
-    tags.forEach(
-        (key, value) -> {
-          if (!has(instance, key, value)) {
-            throw new RunbookException(
-                RunbookError.NOT_LISTED, Text.of("hosts.lacks-tag", id, key + "=" + value, runner));
-          }
-        });
+            .orElseThrow(() ->
+                new RunbookException(RunbookError.TARGET_NOT_FOUND, Text.of("hosts.gone", id)));
+    tags.forEach((key, value) -> {
+      if (!has(instance, key, value)) {
+        throw new RunbookException(
+            RunbookError.NOT_LISTED, Text.of("hosts.lacks-tag", id, key + "=" + value, runner));
+      }
+    });
     String ipv4 = instance.text("privateIpAddress");
     return new Instance(
         id, ipv4.isEmpty() ? instance.text("ipv6Address") : ipv4, instance.text("privateDnsName"));

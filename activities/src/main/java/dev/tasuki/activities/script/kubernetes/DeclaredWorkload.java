@@ -28,11 +28,9 @@ record DeclaredWorkload(GenericKubernetesResource object, PodTemplateSpec templa
     List<String> all = template.getSpec().getContainers().stream().map(Container::getName).toList();
     String chosen =
         named
-            .or(
-                () ->
-                    Optional.ofNullable(
-                            template.getMetadata().getAnnotations().get(DEFAULT_CONTAINER))
-                        .filter(all::contains))
+            .or(() ->
+                Optional.ofNullable(template.getMetadata().getAnnotations().get(DEFAULT_CONTAINER))
+                    .filter(all::contains))
             .orElseGet(all::getFirst);
     requireAmong(chosen, all);
     return chosen;

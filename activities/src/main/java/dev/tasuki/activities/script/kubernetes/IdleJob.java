@@ -170,10 +170,9 @@ record IdleJob(ScriptNamespace namespace, String name) {
   private static boolean isReady(Pod pod, String main) {
     return Containers.runs(pod, main)
         && Containers.statuses(pod).stream()
-            .allMatch(
-                status ->
-                    Boolean.TRUE.equals(status.getReady())
-                        || Containers.exitCode(pod, status.getName()) == 0);
+            .allMatch(status ->
+                Boolean.TRUE.equals(status.getReady())
+                    || Containers.exitCode(pod, status.getName()) == 0);
   }
 
   /** An autoscaler may add a node, and another pod may free the quota. */
@@ -188,14 +187,13 @@ record IdleJob(ScriptNamespace namespace, String name) {
     return Stream.concat(
             pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream())
         .map(Container::getName)
-        .flatMap(
-            container ->
-                Stream.of(
-                    Containers.whyNotStarted(pod, container),
-                    Containers.whyEnded(pod, container),
-                    Containers.exitCode(pod, container) > 0
-                        ? container + ": ExitCode:" + Containers.exitCode(pod, container)
-                        : ""))
+        .flatMap(container ->
+            Stream.of(
+                Containers.whyNotStarted(pod, container),
+                Containers.whyEnded(pod, container),
+                Containers.exitCode(pod, container) > 0
+                    ? container + ": ExitCode:" + Containers.exitCode(pod, container)
+                    : ""))
         .filter(why -> !why.isEmpty())
         .findFirst()
         .orElse("");

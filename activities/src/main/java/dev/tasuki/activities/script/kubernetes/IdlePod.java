@@ -83,11 +83,10 @@ final class IdlePod {
     // Kubernetes leaves the files of a read-only claim as they are.
     source
         .fsGroup()
-        .ifPresent(
-            group -> {
-              pod.getSecurityContext().setFsGroup(group);
-              pod.getSecurityContext().setFsGroupChangePolicy("OnRootMismatch");
-            });
+        .ifPresent(group -> {
+          pod.getSecurityContext().setFsGroup(group);
+          pod.getSecurityContext().setFsGroupChangePolicy("OnRootMismatch");
+        });
     List<RunnerVolume> volumes = new ArrayList<>(source.volumesFor(identity));
     if (volumes.stream().noneMatch(volume -> volume.path().equals(TEMPORARY))) {
       volumes.add(new RunnerVolume(TEMPORARY, RunnerVolume.Type.EMPTY_DIR, "", false));
@@ -126,10 +125,9 @@ final class IdlePod {
     annotations.remove(Rollout.RESTARTED_BY);
     annotations
         .keySet()
-        .removeIf(
-            key ->
-                key.startsWith(APP_ARMOR)
-                    && kept.stream().noneMatch(one -> key.equals(APP_ARMOR + one.getName())));
+        .removeIf(key ->
+            key.startsWith(APP_ARMOR)
+                && kept.stream().noneMatch(one -> key.equals(APP_ARMOR + one.getName())));
     PodTemplateSpec idle = idling(runner, pod, annotations);
     Maps.filterKeys(template.getMetadata().getLabels(), MESH_LABELS::contains)
         .forEach(idle.getMetadata().getLabels()::putIfAbsent);

@@ -42,11 +42,10 @@ record JobSupply(
           details.put(
               "volumes",
               image.volumesFor(grant.identity()).stream()
-                  .map(
-                      volume ->
-                          (volume.source().isEmpty() ? "" : volume.source() + ":")
-                              + volume.path()
-                              + (volume.readOnly() ? ":ro" : ""))
+                  .map(volume ->
+                      (volume.source().isEmpty() ? "" : volume.source() + ":")
+                          + volume.path()
+                          + (volume.readOnly() ? ":ro" : ""))
                   .collect(Collectors.joining(" ")));
       case JobRunner.FromTemplate copied -> {
         details.put("workload", copied.workload().reference());

@@ -99,10 +99,9 @@ public final class PodPlace implements ScriptPlace {
   @Override
   public List<Reservation> find(String prefix) {
     return supply.candidates(prefix).stream()
-        .flatMap(
-            container ->
-                inside(container).find(prefix).stream()
-                    .map(found -> new PodTicket(container, found).reservation()))
+        .flatMap(container ->
+            inside(container).find(prefix).stream()
+                .map(found -> new PodTicket(container, found).reservation()))
         .toList();
   }
 

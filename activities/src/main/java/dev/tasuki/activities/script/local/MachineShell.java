@@ -78,14 +78,13 @@ final class MachineShell implements RemoteShell {
 
   static Future<String> read(InputStream stream) {
     FutureTask<String> reading =
-        new FutureTask<>(
-            () -> {
-              try (stream) {
-                String kept = new String(stream.readNBytes(MOST_BYTES), UTF_8);
-                stream.transferTo(OutputStream.nullOutputStream());
-                return kept;
-              }
-            });
+        new FutureTask<>(() -> {
+          try (stream) {
+            String kept = new String(stream.readNBytes(MOST_BYTES), UTF_8);
+            stream.transferTo(OutputStream.nullOutputStream());
+            return kept;
+          }
+        });
     Thread.ofPlatform().name("tasuki-shell").daemon().start(reading);
     return reading;
   }

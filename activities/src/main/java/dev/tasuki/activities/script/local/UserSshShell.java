@@ -157,17 +157,16 @@ record UserSshShell(UserSsh ssh, SshHop host, Path sockets) implements RemoteShe
   /** Whether the shell answers. Until then, it is certain that nothing was sent. */
   private static Future<Boolean> greet(Process process) {
     FutureTask<Boolean> greeting =
-        new FutureTask<>(
-            () -> {
-              try {
-                process.getOutputStream().write(("echo " + GREETING + "\n").getBytes(UTF_8));
-                process.getOutputStream().flush();
-              } catch (IOException endedAlready) {
-                return false;
-              }
-              // Nothing follows the greeting yet, so the reader takes nothing of the answer.
-              return process.inputReader(UTF_8).lines().anyMatch(line -> line.endsWith(GREETING));
-            });
+        new FutureTask<>(() -> {
+          try {
+            process.getOutputStream().write(("echo " + GREETING + "\n").getBytes(UTF_8));
+            process.getOutputStream().flush();
+          } catch (IOException endedAlready) {
+            return false;
+          }
+          // Nothing follows the greeting yet, so the reader takes nothing of the answer.
+          return process.inputReader(UTF_8).lines().anyMatch(line -> line.endsWith(GREETING));
+        });
     Thread.ofPlatform().name("tasuki-shell").daemon().start(greeting);
     return greeting;
   }

@@ -86,17 +86,16 @@ public final class OutputFile {
     if (declared.isEmpty()) {
       texts.forEach((name, text) -> values.put(hidden(name, mask), hidden(text, mask)));
     }
-    declared.forEach(
-        (name, output) -> {
-          String text = texts.get(name);
-          if (text != null && !isFile(output)) {
-            values.put(
-                name,
-                isSecret(output) ? reference(name, text, handOn) : typed(name, text, output, mask));
-          } else if (text == null && !output.optional()) {
-            throw invalid(Text.of("script-output.missing", name));
-          }
-        });
+    declared.forEach((name, output) -> {
+      String text = texts.get(name);
+      if (text != null && !isFile(output)) {
+        values.put(
+            name,
+            isSecret(output) ? reference(name, text, handOn) : typed(name, text, output, mask));
+      } else if (text == null && !output.optional()) {
+        throw invalid(Text.of("script-output.missing", name));
+      }
+    });
     return values;
   }
 
@@ -124,20 +123,18 @@ public final class OutputFile {
           problems.add(Text.of("script-output.unterminated", first));
           lines
               .subList(first, at)
-              .forEach(
-                  rest ->
-                      possibleSecrets.add(
-                          rest.replaceFirst("^[\\w-]+=", "").replace(entry.group("end"), "")));
+              .forEach(rest ->
+                  possibleSecrets.add(
+                      rest.replaceFirst("^[\\w-]+=", "").replace(entry.group("end"), "")));
         }
         put(entry.group("name"), withoutReturn(String.join("\n", lines.subList(first, at++))));
       }
     }
     if (declared.entrySet().stream()
-        .anyMatch(
-            one ->
-                isSecret(one.getValue())
-                    && !one.getValue().optional()
-                    && !texts.containsKey(one.getKey()))) {
+        .anyMatch(one ->
+            isSecret(one.getValue())
+                && !one.getValue().optional()
+                && !texts.containsKey(one.getKey()))) {
       possibleSecrets.addAll(texts.values());
     }
   }
@@ -180,10 +177,8 @@ public final class OutputFile {
       case List<?> items -> items.stream().map(item -> hiddenInJson(key, item, mask)).toList();
       case Map<?, ?> fields -> {
         SortedMap<String, Object> copy = new TreeMap<>();
-        fields.forEach(
-            (name, field) ->
-                copy.put(
-                    hidden(name.toString(), mask), hiddenInJson(name.toString(), field, mask)));
+        fields.forEach((name, field) ->
+            copy.put(hidden(name.toString(), mask), hiddenInJson(name.toString(), field, mask)));
         yield copy;
       }
       case Object other ->

@@ -56,16 +56,15 @@ public final class ScriptFiles {
     SortedMap<String, CarriedFile> files = new TreeMap<>();
     input
         .givenFiles()
-        .forEach(
-            (variable, file) -> {
-              if (!store.isHeldBy(file, FileHolder.startedWith(root(attempt).workflowId()))
-                  && !store.isHeldBy(file, returnedIn(attempt))) {
-                throw new RunbookException(
-                    RunbookError.NOT_ALLOWED,
-                    Text.of("attachment.of-other-run", file.name(), variable));
-              }
-              files.put(variable, new CarriedFile(file, () -> store.content(file)));
-            });
+        .forEach((variable, file) -> {
+          if (!store.isHeldBy(file, FileHolder.startedWith(root(attempt).workflowId()))
+              && !store.isHeldBy(file, returnedIn(attempt))) {
+            throw new RunbookException(
+                RunbookError.NOT_ALLOWED,
+                Text.of("attachment.of-other-run", file.name(), variable));
+          }
+          files.put(variable, new CarriedFile(file, () -> store.content(file)));
+        });
     return files;
   }
 

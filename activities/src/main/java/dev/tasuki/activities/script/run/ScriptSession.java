@@ -57,13 +57,12 @@ final class ScriptSession implements AutoCloseable {
   void checkInputs() {
     input
         .env()
-        .forEach(
-            (name, value) -> {
-              if (CredentialMasking.isMarked(value)) {
-                throw new RunbookException(
-                    RunbookError.INPUT_INVALID, Text.of("execution.masked-value", name));
-              }
-            });
+        .forEach((name, value) -> {
+          if (CredentialMasking.isMarked(value)) {
+            throw new RunbookException(
+                RunbookError.INPUT_INVALID, Text.of("execution.masked-value", name));
+          }
+        });
     checkEncodable(Map.of("script", input.script()));
     checkEncodable(input.env());
     services.secrets().check(input.secrets(), grant.runner(), attempt);
@@ -103,14 +102,12 @@ final class ScriptSession implements AutoCloseable {
   /** The host would get a question mark in place of the character, which nobody has approved. */
   private void checkEncodable(Map<String, String> texts) {
     Charset encoding = charset();
-    texts.forEach(
-        (name, text) -> {
-          if (!encoding.equals(StandardCharsets.UTF_8) && !encoding.newEncoder().canEncode(text)) {
-            throw new RunbookException(
-                RunbookError.INPUT_INVALID,
-                Text.of("execution.unencodable", name, encoding.name()));
-          }
-        });
+    texts.forEach((name, text) -> {
+      if (!encoding.equals(StandardCharsets.UTF_8) && !encoding.newEncoder().canEncode(text)) {
+        throw new RunbookException(
+            RunbookError.INPUT_INVALID, Text.of("execution.unencodable", name, encoding.name()));
+      }
+    });
   }
 
   ScriptHandle reserve(String name, Duration timeLimit) {

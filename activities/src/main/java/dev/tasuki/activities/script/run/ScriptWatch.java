@@ -147,9 +147,8 @@ final class ScriptWatch implements AutoCloseable {
       SortedMap<String, Object> outputs = recording.outputs();
       recording
           .filePaths()
-          .forEach(
-              (name, path) ->
-                  outputs.put(name, session.keepFile(handle, name, path, recording.secrets())));
+          .forEach((name, path) ->
+              outputs.put(name, session.keepFile(handle, name, path, recording.secrets())));
       ScriptResult result =
           new ScriptResult(
               exitCode,

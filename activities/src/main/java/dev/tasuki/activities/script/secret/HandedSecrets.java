@@ -64,11 +64,10 @@ public record HandedSecrets(Optional<PayloadStore> payloads, Optional<HistoryKey
       encrypted =
           store
               .get("sha256:" + reference.substring(PREFIX.length()))
-              .orElseThrow(
-                  () ->
-                      new RunbookException(
-                          RunbookError.SECRET_UNRESOLVED,
-                          Text.of("script-secret.not-stored", store.place())));
+              .orElseThrow(() ->
+                  new RunbookException(
+                      RunbookError.SECRET_UNRESOLVED,
+                      Text.of("script-secret.not-stored", store.place())));
     } catch (PayloadStoreException e) {
       throw unreachable(store, e);
     }
@@ -84,11 +83,10 @@ public record HandedSecrets(Optional<PayloadStore> payloads, Optional<HistoryKey
   /** Tells whether secrets have changed without revealing them. It is absent without a key. */
   public Optional<byte[]> fingerprint(String execution, SortedMap<String, String> values) {
     return keys.filter(_ -> !values.isEmpty())
-        .map(
-            all ->
-                all.current()
-                    .subkey("secret-fingerprint/" + execution)
-                    .proof(List.of(Json.write(values).getBytes(UTF_8))));
+        .map(all ->
+            all.current()
+                .subkey("secret-fingerprint/" + execution)
+                .proof(List.of(Json.write(values).getBytes(UTF_8))));
   }
 
   /** The codec server decrypts with the history key itself, so it cannot reveal these values. */

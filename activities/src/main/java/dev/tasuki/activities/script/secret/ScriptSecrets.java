@@ -34,28 +34,26 @@ public record ScriptSecrets(
 
   /** Checks the references, which are given by variable, without reading any secret. */
   public void check(Map<String, String> references, Runner runner, Attempt attempt) {
-    references.forEach(
-        (variable, reference) -> {
-          if (reference.startsWith(HandedSecrets.PREFIX)) {
-            handed.checkConfigured();
-          } else {
-            checkTarget(variable, listed(variable, reference, runner), attempt);
-          }
-        });
+    references.forEach((variable, reference) -> {
+      if (reference.startsWith(HandedSecrets.PREFIX)) {
+        handed.checkConfigured();
+      } else {
+        checkTarget(variable, listed(variable, reference, runner), attempt);
+      }
+    });
   }
 
   /** Reads the secrets. {@link StepSecrets#values} throws if any could not be read. */
   public StepSecrets resolve(Map<String, String> references, Runner runner, Attempt attempt) {
     Map<String, String> values = new TreeMap<>();
     List<RuntimeException> failures = new ArrayList<>();
-    references.forEach(
-        (variable, reference) -> {
-          try {
-            values.put(variable, usable(variable, find(variable, reference, runner, attempt)));
-          } catch (RuntimeException e) {
-            failures.add(e);
-          }
-        });
+    references.forEach((variable, reference) -> {
+      try {
+        values.put(variable, usable(variable, find(variable, reference, runner, attempt)));
+      } catch (RuntimeException e) {
+        failures.add(e);
+      }
+    });
     return new StepSecrets(values, failures.stream().findFirst());
   }
 

@@ -115,13 +115,12 @@ public final class SecretMask {
         value.replaceAll("\\s+", " "),
         NOT_ASCII
             .matcher(json.substring(1, json.length() - 1))
-            .replaceAll(
-                found ->
-                    found
-                        .group()
-                        .chars()
-                        .mapToObj("\\\\u%04x"::formatted)
-                        .collect(Collectors.joining())),
+            .replaceAll(found ->
+                found
+                    .group()
+                    .chars()
+                    .mapToObj("\\\\u%04x"::formatted)
+                    .collect(Collectors.joining())),
         asBashEscapes(value),
         HexFormat.of().formatHex(value.getBytes(UTF_8)));
   }
@@ -147,13 +146,10 @@ public final class SecretMask {
             .replace("%28", "(")
             .replace("%29", ")");
     return Stream.of(strict, lenient, strict.replace("%20", "+"), strict.replace("%2F", "/"))
-        .flatMap(
-            form ->
-                Stream.of(
-                    form,
-                    PERCENT
-                        .matcher(form)
-                        .replaceAll(found -> found.group().toLowerCase(Locale.ROOT))));
+        .flatMap(form ->
+            Stream.of(
+                form,
+                PERCENT.matcher(form).replaceAll(found -> found.group().toLowerCase(Locale.ROOT))));
   }
 
   private static Stream<String> inBase64(String value) {

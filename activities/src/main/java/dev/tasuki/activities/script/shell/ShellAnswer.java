@@ -125,11 +125,10 @@ final class ShellAnswer {
   private List<OutputChunk> chunks(String key) {
     return fields.stream()
         .filter(field -> field.key().equals(key) && !field.base64().isEmpty())
-        .map(
-            field ->
-                new OutputChunk(
-                    Long.parseLong(field.value()),
-                    Base64.getDecoder().decode(field.base64().toString())))
+        .map(field ->
+            new OutputChunk(
+                Long.parseLong(field.value()),
+                Base64.getDecoder().decode(field.base64().toString())))
         .sorted(Comparator.comparingLong(OutputChunk::offset))
         .toList();
   }

@@ -133,13 +133,12 @@ final class ShellRequests {
     }
     script
         .files()
-        .forEach(
-            (name, file) ->
-                launch.add(
-                    "export %s=\"$1\"%s"
-                        .formatted(
-                            checked(VARIABLE, name),
-                            quote("/given/" + name + "/" + file.reference().name()))));
+        .forEach((name, file) ->
+            launch.add(
+                "export %s=\"$1\"%s"
+                    .formatted(
+                        checked(VARIABLE, name),
+                        quote("/given/" + name + "/" + file.reference().name()))));
     script.variables().forEach((name, value) -> launch.add(export(name, value)));
     script.secrets().forEach((name, value) -> launch.add(export(name, value)));
     String interpreter =

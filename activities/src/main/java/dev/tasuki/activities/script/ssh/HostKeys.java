@@ -69,10 +69,8 @@ record HostKeys(
   private static Optional<KnownHostLine> withRevokedKeyDecoded(KnownHostLine line) {
     return line.marker().equals(KnownHostLine.REVOKED)
         ? SshFiles.publicKey(line.key())
-            .map(
-                key ->
-                    new KnownHostLine(
-                        line.marker(), line.hosts(), PublicKeyEntry.toString(plain(key))))
+            .map(key ->
+                new KnownHostLine(line.marker(), line.hosts(), PublicKeyEntry.toString(plain(key))))
         : Optional.of(line);
   }
 

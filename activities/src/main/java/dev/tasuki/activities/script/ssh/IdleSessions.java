@@ -45,12 +45,11 @@ final class IdleSessions {
     synchronized (this) {
       idle.put(route, one);
     }
-    AFTER_IDLE_TIME.execute(
-        () -> {
-          if (remove(route, one)) {
-            session.close(true);
-          }
-        });
+    AFTER_IDLE_TIME.execute(() -> {
+      if (remove(route, one)) {
+        session.close(true);
+      }
+    });
   }
 
   private synchronized boolean remove(SshRoute route, Idle one) {

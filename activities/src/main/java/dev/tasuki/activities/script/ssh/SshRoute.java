@@ -31,9 +31,8 @@ record SshRoute(HostKeys hostKeys, LoginKey key, Optional<SshRoute> jump) {
     Text why = reason(cause);
     return new RunbookException(
         RunbookError.TARGET_UNSENT,
-        jump.map(
-                through ->
-                    Text.of("ssh.unreachable.jump", host().name(), through.host().name(), why))
+        jump.map(through ->
+                Text.of("ssh.unreachable.jump", host().name(), through.host().name(), why))
             .orElseGet(() -> Text.of("ssh.unreachable", host().name(), why)),
         cause);
   }

@@ -64,13 +64,12 @@ public final class SshShells implements AutoCloseable {
     Optional<SshRoute> jump =
         runner
             .jump()
-            .map(
-                through ->
-                    hop(
-                        runner,
-                        through.login().orElse(login),
-                        SshEndpoint.of(through.host()),
-                        Optional.empty()));
+            .map(through ->
+                hop(
+                    runner,
+                    through.login().orElse(login),
+                    SshEndpoint.of(through.host()),
+                    Optional.empty()));
     return hop(runner, login, host, jump);
   }
 

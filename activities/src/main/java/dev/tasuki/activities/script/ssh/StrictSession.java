@@ -88,10 +88,9 @@ final class StrictSession extends ClientSessionImpl {
       List<String> names = hostKeys().host().keyNames();
       Optional<String> certified =
           names.stream()
-              .filter(
-                  name ->
-                      certificate.getPrincipals().stream()
-                          .anyMatch(pattern -> KnownHostLine.matches(pattern, name)))
+              .filter(name ->
+                  certificate.getPrincipals().stream()
+                      .anyMatch(pattern -> KnownHostLine.matches(pattern, name)))
               .findFirst();
       if (certified.isEmpty()) {
         certificateFault =

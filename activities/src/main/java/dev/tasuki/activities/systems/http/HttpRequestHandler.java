@@ -168,10 +168,8 @@ public final class HttpRequestHandler implements PreparingHandler<Input, Output>
     return client.system().requests().stream()
         .filter(request -> request.is(input.system(), input.method(), input.path()))
         .findFirst()
-        .orElseThrow(
-            () ->
-                invalid(
-                    Text.of("request.undeclared", input.method(), input.path(), input.system())));
+        .orElseThrow(() ->
+            invalid(Text.of("request.undeclared", input.method(), input.path(), input.system())));
   }
 
   /** A value must not turn {@code /flags/{flag}} into a more dangerous {@code /flags/all}. */

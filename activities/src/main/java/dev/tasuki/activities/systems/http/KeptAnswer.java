@@ -50,10 +50,9 @@ final class KeptAnswer {
     return new Output(
         answer.status(),
         body(answer, READ_KIBIBYTES)
-            .orElseThrow(
-                () ->
-                    new RunbookException(
-                        RunbookError.TARGET_INVALID, Text.of("request.large", system, DEEPEST))),
+            .orElseThrow(() ->
+                new RunbookException(
+                    RunbookError.TARGET_INVALID, Text.of("request.large", system, DEEPEST))),
         false);
   }
 

@@ -43,9 +43,8 @@ public record AlertStateHandler(MonitoringApis apis) implements ReadingHandler<I
           false);
     }
     // Alertmanager does not post the end of an alert that is silenced.
-    return own.map(
-            alert ->
-                api.silencedBy(attempt.call(), alert) ? RESOLVED : asSent(alert, attempt.call()))
+    return own.map(alert ->
+            api.silencedBy(attempt.call(), alert) ? RESOLVED : asSent(alert, attempt.call()))
         .orElse(NOT_LISTED);
   }
 

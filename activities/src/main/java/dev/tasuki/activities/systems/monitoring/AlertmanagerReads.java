@@ -25,10 +25,8 @@ interface AlertmanagerReads {
     Map<String, String> exact = new TreeMap<>(matchers);
     boolean critical = exact.remove("severity", AlertSeverity.CRITICAL.word());
     return alertsWith(exact).stream()
-        .filter(
-            alert ->
-                !critical
-                    || AlertSeverity.ofLabels(alert.texts("/labels")) == AlertSeverity.CRITICAL)
+        .filter(alert ->
+            !critical || AlertSeverity.ofLabels(alert.texts("/labels")) == AlertSeverity.CRITICAL)
         .sorted(Comparator.comparing(alert -> alert.instant("/startsAt")))
         .toList();
   }
@@ -38,10 +36,9 @@ interface AlertmanagerReads {
     // Any other name may have been shortened or cleaned on its way into the run.
     boolean exact = origin.name().matches("[-\\w:.]{1,150}");
     return alerts(exact ? Map.of("alertname", origin.name()) : Map.of()).stream()
-        .filter(
-            alert ->
-                origin.identity().equals(alert.text("/fingerprint"))
-                    || origin.identity().equals(Json.digest(alert.texts("/labels"))))
+        .filter(alert ->
+            origin.identity().equals(alert.text("/fingerprint"))
+                || origin.identity().equals(Json.digest(alert.texts("/labels"))))
         .findFirst();
   }
 
@@ -54,9 +51,8 @@ interface AlertmanagerReads {
     return allSilences().stream()
         .filter(silence -> silence.text("/comment").contains("(" + call.run().workflowId() + ")"))
         .flatMap(silence -> silence.list("/matchers").stream())
-        .anyMatch(
-            matcher ->
-                matcher.text("/name").equals("alertname")
-                    && matcher.text("/value").equals(origin.name()));
+        .anyMatch(matcher ->
+            matcher.text("/name").equals("alertname")
+                && matcher.text("/value").equals(origin.name()));
   }
 }

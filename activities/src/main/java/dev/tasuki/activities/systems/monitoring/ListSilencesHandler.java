@@ -21,22 +21,19 @@ public record ListSilencesHandler(MonitoringApis apis) implements ReadingHandler
     return new Output(
         apis.alertmanagerToRead(input.system(), attempt).allSilences().stream()
             .filter(silence -> !silence.text("/status/state").equals("expired"))
-            .flatMap(
-                silence ->
-                    RUN.matcher(silence.text("/comment"))
-                        .results()
-                        .limit(1)
-                        .map(
-                            run ->
-                                new Lasting(
-                                    silence.id("/id"),
-                                    OutsideText.line(run.group(1), 300),
-                                    silence.instant("/endsAt"))))
-            .filter(
-                silence ->
-                    input.runs().isEmpty()
-                        || input.runs().stream()
-                            .anyMatch(run -> (silence.run() + ":").startsWith(run + ":")))
+            .flatMap(silence ->
+                RUN.matcher(silence.text("/comment"))
+                    .results()
+                    .limit(1)
+                    .map(run ->
+                        new Lasting(
+                            silence.id("/id"),
+                            OutsideText.line(run.group(1), 300),
+                            silence.instant("/endsAt"))))
+            .filter(silence ->
+                input.runs().isEmpty()
+                    || input.runs().stream()
+                        .anyMatch(run -> (silence.run() + ":").startsWith(run + ":")))
             .collect(AlterationLog.atMost(MOST)));
   }
 }

@@ -33,11 +33,10 @@ public final class MetricLabels {
     Map<String, String> kept = new TreeMap<>();
     labels.entrySet().stream()
         .limit(MOST)
-        .forEach(
-            label ->
-                kept.put(
-                    OutsideText.line(label.getKey(), LONGEST),
-                    OutsideText.line(label.getValue(), LONGEST)));
+        .forEach(label ->
+            kept.put(
+                OutsideText.line(label.getKey(), LONGEST),
+                OutsideText.line(label.getValue(), LONGEST)));
     return AlterationLog.incompleteIf(labels.size() > MOST, kept);
   }
 }

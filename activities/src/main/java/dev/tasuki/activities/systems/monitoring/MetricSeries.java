@@ -28,11 +28,9 @@ final class MetricSeries {
   static List<Point> points(List<SystemAnswer> pairs, int millis) {
     return pairs.stream()
         .filter(pair -> pair.has("/1"))
-        .map(
-            pair ->
-                new Point(
-                    Instant.ofEpochMilli(Math.round(number(pair, "/0") * millis)),
-                    number(pair, "/1")))
+        .map(pair ->
+            new Point(
+                Instant.ofEpochMilli(Math.round(number(pair, "/0") * millis)), number(pair, "/1")))
         .filter(point -> !Double.isNaN(point.value()))
         .toList();
   }

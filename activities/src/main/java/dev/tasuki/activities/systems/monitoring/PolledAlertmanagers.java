@@ -77,11 +77,9 @@ public final class PolledAlertmanagers {
     return integration
         .settings()
         .poll()
-        .map(
-            poll ->
-                new Polled(
-                    path ->
-                        SystemAnswer.of("alerts." + integration.name(), get(poll, path)).list("")));
+        .map(poll ->
+            new Polled(
+                path -> SystemAnswer.of("alerts." + integration.name(), get(poll, path)).list("")));
   }
 
   private JsonNode get(Poll poll, String path) {

@@ -87,11 +87,10 @@ record RoutingTree(JsonNode root, Map<String, TimeIntervals> intervals) {
     return names
         .valueStream()
         .map(JsonNode::asText)
-        .anyMatch(
-            name ->
-                Optional.ofNullable(intervals.get(name))
-                    .orElseThrow(() -> unreadable(name))
-                    .contain(now));
+        .anyMatch(name ->
+            Optional.ofNullable(intervals.get(name))
+                .orElseThrow(() -> unreadable(name))
+                .contain(now));
   }
 
   private static boolean matches(JsonNode route, JsonNode labels) {
@@ -102,9 +101,8 @@ record RoutingTree(JsonNode root, Map<String, TimeIntervals> intervals) {
         && route
             .path("match_re")
             .propertyStream()
-            .allMatch(
-                one ->
-                    WholeMatch.fits(one.getValue().asText(""), labels.path(one.getKey()).asText()))
+            .allMatch(one ->
+                WholeMatch.fits(one.getValue().asText(""), labels.path(one.getKey()).asText()))
         && route.path("matchers").valueStream().allMatch(one -> holds(one.asText(), labels));
   }
 

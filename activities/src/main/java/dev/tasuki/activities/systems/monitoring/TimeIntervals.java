@@ -42,10 +42,9 @@ record TimeIntervals(JsonNode entries) {
     return ranges.isEmpty()
         || ranges
             .valueStream()
-            .anyMatch(
-                range ->
-                    clock.compareTo(range.path("start_time").asText()) >= 0
-                        && clock.compareTo(range.path("end_time").asText()) < 0);
+            .anyMatch(range ->
+                clock.compareTo(range.path("start_time").asText()) >= 0
+                    && clock.compareTo(range.path("end_time").asText()) < 0);
   }
 
   /** A range is one value, or {@code FIRST:LAST} with both included. */
@@ -54,10 +53,9 @@ record TimeIntervals(JsonNode entries) {
         || ranges
             .valueStream()
             .map(range -> List.of(range.asText().split(":", -1)))
-            .anyMatch(
-                ends ->
-                    number.applyAsInt(ends.getFirst()) <= value
-                        && value <= number.applyAsInt(ends.getLast()));
+            .anyMatch(ends ->
+                number.applyAsInt(ends.getFirst()) <= value
+                    && value <= number.applyAsInt(ends.getLast()));
   }
 
   /** A negative day counts from the end of the month. */

@@ -51,11 +51,10 @@ final class PagerDutyEvents {
         body.put("payload", new TreeMap<>(payload));
         // The webhook of an incident with this client starts no further run.
         body.put("client", "Tasuki");
-        link.ifPresent(
-            page -> {
-              body.put("client_url", page);
-              body.put("links", List.of(Map.of("href", page, "text", "Tasuki")));
-            });
+        link.ifPresent(page -> {
+          body.put("client_url", page);
+          body.put("links", List.of(Map.of("href", page, "text", "Tasuki")));
+        });
       }
       return body;
     }

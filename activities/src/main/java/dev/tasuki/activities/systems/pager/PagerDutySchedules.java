@@ -114,11 +114,10 @@ public record PagerDutySchedules(Systems systems) {
   private static User user(PagerDutyIncidents api, String id) {
     return api.get("/users/{}", id)
         .find()
-        .map(
-            answer ->
-                new User(
-                    answer.line("/user/name", 100),
-                    PagerShifts.digestOf(answer.line("/user/email", 300))))
+        .map(answer ->
+            new User(
+                answer.line("/user/name", 100),
+                PagerShifts.digestOf(answer.line("/user/email", 300))))
         .orElseGet(() -> new User(id, PagerShifts.digestOf("")));
   }
 }

@@ -46,11 +46,9 @@ public record CallPhoneHandler(Systems systems, AwsCalls aws, Addressees people)
             .person(input.person())
             .contact()
             .phone()
-            .orElseThrow(
-                () ->
-                    new RunbookException(
-                        RunbookError.TARGET_UNCONFIGURED,
-                        Text.of("phone.no-number", input.person())));
+            .orElseThrow(() ->
+                new RunbookException(
+                    RunbookError.TARGET_UNCONFIGURED, Text.of("phone.no-number", input.person())));
     // Their full-width forms are read out, and interpreted by nothing.
     String message =
         MARKUP

@@ -77,10 +77,9 @@ record AwsPipelines(AwsSystem aws, String name, Attempt attempt) implements Pipe
             .filter(each -> each.line("/latestExecution/pipelineExecutionId", 64).equals(id))
             .filter(each -> each.text("/latestExecution/status").matches("Failed|Stopped"))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new RunbookException(
-                        RunbookError.TARGET_INVALID, Text.of("pipeline.stage", name, id)));
+            .orElseThrow(() ->
+                new RunbookException(
+                    RunbookError.TARGET_INVALID, Text.of("pipeline.stage", name, id)));
     aws.change(
         attempt,
         "RetryStageExecution",

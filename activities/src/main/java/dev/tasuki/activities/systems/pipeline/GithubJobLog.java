@@ -32,10 +32,9 @@ final class GithubJobLog {
     return IntStream.range(0, events.size())
         .filter(at -> at < FIRST_EVENTS || at >= events.size() - LAST_EVENTS)
         .mapToObj(events::get)
-        .map(
-            event ->
-                OutsideText.line(event.whole(), 200)
-                    + (event.count() > 1 ? " (×" + event.count() + ")" : ""))
+        .map(event ->
+            OutsideText.line(event.whole(), 200)
+                + (event.count() > 1 ? " (×" + event.count() + ")" : ""))
         .toList();
   }
 

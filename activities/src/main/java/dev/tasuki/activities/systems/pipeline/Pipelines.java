@@ -71,14 +71,13 @@ sealed interface Pipelines permits GithubPipelines, GitlabPipelines, AwsPipeline
 
   /** Looks a few times for what a system shows a moment after it has accepted a change. */
   static Optional<Execution> shownSoon(Attempt attempt, Supplier<Optional<Execution>> look) {
-    return SystemFailure.afterChange(
-        () -> {
-          Optional<Execution> seen = look.get();
-          for (int looks = 1; seen.isEmpty() && looks < 8; looks++) {
-            attempt.pause(Duration.ofSeconds(2));
-            seen = look.get();
-          }
-          return seen;
-        });
+    return SystemFailure.afterChange(() -> {
+      Optional<Execution> seen = look.get();
+      for (int looks = 1; seen.isEmpty() && looks < 8; looks++) {
+        attempt.pause(Duration.ofSeconds(2));
+        seen = look.get();
+      }
+      return seen;
+    });
   }
 }

@@ -39,10 +39,9 @@ record ForwardedPort(KubernetesClient client, ServiceAddress service, String pod
             .filter(port -> port.path("port").asInt() == address.port())
             .map(port -> port.path(port.has("targetPort") ? "targetPort" : "port"))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new RunbookException(
-                        RunbookError.TARGET_INVALID, Text.of("service-route.no-service")));
+            .orElseThrow(() ->
+                new RunbookException(
+                    RunbookError.TARGET_INVALID, Text.of("service-route.no-service")));
     for (ApiObject pod : ServicePods.of(client, service.orElseThrow())) {
       Optional<Integer> port = portOf(pod, target);
       if (port.isPresent()

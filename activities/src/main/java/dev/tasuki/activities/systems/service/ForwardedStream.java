@@ -55,15 +55,14 @@ final class ForwardedStream extends InputStream implements WebSocket.Listener {
             .subprotocol("v4.channel.k8s.io")
             .connectTimeout(ServiceAnswers.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
             .buildAsync(answer)
-            .whenComplete(
-                (socket, failure) -> {
-                  if (failure == null) {
-                    socket.send(ByteBuffer.wrap(("\0" + request).getBytes(UTF_8)));
-                    answer.opened.complete(socket);
-                  } else {
-                    answer.events.add(new Failed(failure));
-                  }
-                });
+            .whenComplete((socket, failure) -> {
+              if (failure == null) {
+                socket.send(ByteBuffer.wrap(("\0" + request).getBytes(UTF_8)));
+                answer.opened.complete(socket);
+              } else {
+                answer.events.add(new Failed(failure));
+              }
+            });
     return answer;
   }
 

@@ -120,15 +120,12 @@ public record ServiceConnector(KubernetesClient client, Optional<AddressGuard> d
   private static RunbookException unreachable(Map<Route, Future<JsonEndpoint>> tried) {
     List<Throwable> failures = new ArrayList<>();
     List<Text> reasons = new ArrayList<>();
-    tried.forEach(
-        (route, attempt) -> {
-          Throwable failure =
-              attempt.state() == Future.State.FAILED
-                  ? attempt.exceptionNow()
-                  : new TimeoutException();
-          failures.add(failure);
-          reasons.add(explain(route, failure));
-        });
+    tried.forEach((route, attempt) -> {
+      Throwable failure =
+          attempt.state() == Future.State.FAILED ? attempt.exceptionNow() : new TimeoutException();
+      failures.add(failure);
+      reasons.add(explain(route, failure));
+    });
     return new RunbookException(
         ServiceAnswers.denied(failures.getFirst())
             ? RunbookError.TARGET_DENIED

@@ -85,10 +85,9 @@ public record ServiceSearch(
     return service.list("/spec/ports").stream()
         .filter(ports)
         .findFirst()
-        .flatMap(
-            port ->
-                ServiceAddress.parse(
-                    service.namespace() + "/" + service.name() + ":" + port.path("port").asInt()))
+        .flatMap(port ->
+            ServiceAddress.parse(
+                service.namespace() + "/" + service.name() + ":" + port.path("port").asInt()))
         .map(address -> new Candidate(address, service));
   }
 

@@ -24,14 +24,9 @@ public record FindTicketsHandler(Trackers trackers) implements ReadingHandler<In
     List<FoundTicket> found =
         fitting
             .filter(ticket -> input.closed() || !ticket.closed())
-            .map(
-                ticket ->
-                    new FoundTicket(
-                        ticket.id(),
-                        ticket.title(),
-                        ticket.status(),
-                        ticket.closed(),
-                        ticket.url()))
+            .map(ticket ->
+                new FoundTicket(
+                    ticket.id(), ticket.title(), ticket.status(), ticket.closed(), ticket.url()))
             .collect(AlterationLog.atMost(20));
     return new Output(!found.isEmpty(), found);
   }

@@ -66,16 +66,13 @@ record GithubTracker(GithubRepository repository, String shortName) implements T
     // GitHub drops the labels of who may not set them, so the step's token is in the text too.
     return search(List.of(label), true).stream()
         .findFirst()
-        .or(
-            () ->
-                newest().stream()
-                    .filter(
-                        issue ->
-                            ticket(issue).labels().contains(label)
-                                || (issue.has("/body")
-                                    && StepMarks.hasToken(issue.text("/body"), call)))
-                    .findFirst()
-                    .map(this::ticket));
+        .or(() ->
+            newest().stream()
+                .filter(issue ->
+                    ticket(issue).labels().contains(label)
+                        || (issue.has("/body") && StepMarks.hasToken(issue.text("/body"), call)))
+                .findFirst()
+                .map(this::ticket));
   }
 
   @Override

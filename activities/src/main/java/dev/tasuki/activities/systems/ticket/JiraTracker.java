@@ -137,9 +137,8 @@ record JiraTracker(SystemClient client, String project) implements Tracker {
 
   private static Optional<SystemAnswer> named(List<SystemAnswer> types, String name) {
     return types.stream()
-        .filter(
-            type ->
-                same(name, type.text("/name")) || same(name, type.line("/untranslatedName", 63)))
+        .filter(type ->
+            same(name, type.text("/name")) || same(name, type.line("/untranslatedName", 63)))
         .findFirst();
   }
 
@@ -187,11 +186,10 @@ record JiraTracker(SystemClient client, String project) implements Tracker {
         .read()
         .list("/comments")
         .stream()
-        .map(
-            comment ->
-                cloud()
-                    ? comment.line("/body/content/0/content/0/text", Integer.MAX_VALUE)
-                    : comment.text("/body"))
+        .map(comment ->
+            cloud()
+                ? comment.line("/body/content/0/content/0/text", Integer.MAX_VALUE)
+                : comment.text("/body"))
         .toList();
   }
 

@@ -41,12 +41,11 @@ public record Trackers(Systems systems) {
   Tracker ofTicket(String id, Attempt attempt) {
     List<Tracker> found =
         systems.configured().serving(attempt.call().target(), KINDS).stream()
-            .flatMap(
-                system ->
-                    system.namesIn("projects").stream()
-                        .filter(name -> holds(system, name, id))
-                        .limit(1)
-                        .map(name -> tracker(system, name)))
+            .flatMap(system ->
+                system.namesIn("projects").stream()
+                    .filter(name -> holds(system, name, id))
+                    .limit(1)
+                    .map(name -> tracker(system, name)))
             .toList();
     if (found.size() != 1) {
       throw new RunbookException(

@@ -71,15 +71,14 @@ class DiagnoseAwsHandlerTest {
     assertThat(found.complete()).isTrue();
     assertThat(found.details().causes())
         .singleElement()
-        .satisfies(
-            cause -> {
-              assertThat(cause.object()).isEqualTo("orders");
-              assertThat(cause.summary().english())
-                  .startsWith("taro called RebootDBInstance on orders");
-              assertThat(cause.evidence())
-                  .extracting(Text::english)
-                  .containsExactly("An error of Deployment/api points at orders: \"refused\".");
-            });
+        .satisfies(cause -> {
+          assertThat(cause.object()).isEqualTo("orders");
+          assertThat(cause.summary().english())
+              .startsWith("taro called RebootDBInstance on orders");
+          assertThat(cause.evidence())
+              .extracting(Text::english)
+              .containsExactly("An error of Deployment/api points at orders: \"refused\".");
+        });
     assertThat(found.details().changes())
         .extracting(FindingDetails.Change::field)
         .containsExactly("ModifyDBInstance", "RebootDBInstance");

@@ -42,10 +42,10 @@ final class ListAlarmsHandlerTest {
 
   private static String alarm(String name, String namespace, String dimension, String value) {
     return """
-        <member><AlarmName>%s</AlarmName><Namespace>%s</Namespace><MetricName>M</MetricName><Dimensions>
-        <member><Name>Stage</Name><Value>live</Value></member><member><Name>%s</Name><Value>%s</Value></member>
-        </Dimensions></member>
-        """
+    <member><AlarmName>%s</AlarmName><Namespace>%s</Namespace><MetricName>M</MetricName><Dimensions>
+    <member><Name>Stage</Name><Value>live</Value></member><member><Name>%s</Name><Value>%s</Value></member>
+    </Dimensions></member>
+    """
         .formatted(name, namespace, dimension, value);
   }
 

@@ -181,12 +181,11 @@ class SdkCallsTest {
     assertThat(Files.readString(Path.of("../libs/aws-services/pom.xml")))
         .contains(
             AwsServices.names().stream()
-                .map(
-                    name ->
-                        AwsServices.of(name)
-                            .metadata()
-                            .sdkPackage()
-                            .replaceAll(".*\\.(.*)", "<artifactId>$1<"))
+                .map(name ->
+                    AwsServices.of(name)
+                        .metadata()
+                        .sdkPackage()
+                        .replaceAll(".*\\.(.*)", "<artifactId>$1<"))
                 .toList());
   }
 }

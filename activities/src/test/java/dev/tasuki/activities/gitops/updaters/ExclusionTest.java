@@ -70,9 +70,8 @@ class ExclusionTest {
   void exclusionsInOneFileAddUp() {
     List<Exclusion> exclusions =
         Stream.of("acme/api", "acme/web")
-            .map(
-                name ->
-                    new Exclusion(Program.RENOVATE, "renovate.json", "", "", name, List.of("2")))
+            .map(name ->
+                new Exclusion(Program.RENOVATE, "renovate.json", "", "", name, List.of("2")))
             .toList();
 
     assertThat(Updaters.apply(exclusions, tree).get("renovate.json"))

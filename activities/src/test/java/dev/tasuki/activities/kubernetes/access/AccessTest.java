@@ -130,15 +130,14 @@ class AccessTest {
             () -> of(ClusterAccess.of(new Login.Kubeconfig(List.of(missing), Optional.empty()))))
         .satisfies(thrown -> unconfigured(thrown, "the kubeconfig \"" + missing + "\""));
     Login login = kubeconfig();
-    assertThatThrownBy(
-            () ->
-                of(
-                    new ClusterAccess(
-                        login,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.of(new Authority.InFile(missing)),
-                        Optional.empty())))
+    assertThatThrownBy(() ->
+            of(
+                new ClusterAccess(
+                    login,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of(new Authority.InFile(missing)),
+                    Optional.empty())))
         .satisfies(thrown -> unconfigured(thrown, "the certificate authority \"" + missing + "\""));
   }
 }

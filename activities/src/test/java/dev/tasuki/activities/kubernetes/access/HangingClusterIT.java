@@ -57,15 +57,14 @@ class HangingClusterIT {
       assertThat(failures)
           .filteredOn(TargetFailure.Refused.class::isInstance)
           .isNotEmpty()
-          .allSatisfy(
-              failure -> {
-                assertThat(((TargetFailure.Refused) failure).code())
-                    .isEqualTo(RunbookError.TARGET_THROTTLED);
-                assertThat(failure.message())
-                    .isEqualTo(
-                        "32 requests to cluster \"hangs\" wait for answers already (to read);"
-                            + " nothing more was sent to it until it answers");
-              });
+          .allSatisfy(failure -> {
+            assertThat(((TargetFailure.Refused) failure).code())
+                .isEqualTo(RunbookError.TARGET_THROTTLED);
+            assertThat(failure.message())
+                .isEqualTo(
+                    "32 requests to cluster \"hangs\" wait for answers already (to read);"
+                        + " nothing more was sent to it until it answers");
+          });
     }
   }
 

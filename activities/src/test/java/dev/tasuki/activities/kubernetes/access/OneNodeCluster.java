@@ -18,12 +18,11 @@ public final class OneNodeCluster implements KubernetesClients, AutoCloseable {
     this.providerId = providerId;
     this.node = Optional.of(json("uid-of-" + name, providerId, "{}", "[]", "{}"));
     server =
-        new LoopbackServer(
-            exchange -> {
-              Optional<String> now = node;
-              LoopbackServer.answer(
-                  exchange, now.isEmpty() ? 404 : 200, "application/json", now.orElse("{}"));
-            });
+        new LoopbackServer(exchange -> {
+          Optional<String> now = node;
+          LoopbackServer.answer(
+              exchange, now.isEmpty() ? 404 : 200, "application/json", now.orElse("{}"));
+        });
     client = WorkersClient.at(server.url());
   }
 
@@ -45,10 +44,10 @@ public final class OneNodeCluster implements KubernetesClients, AutoCloseable {
   private String json(String uid, String provider, String labels, String taints, String status) {
     version++;
     return """
-        {"kind": "Node", "apiVersion": "v1",
-         "metadata": {"name": "%s", "uid": "%s", "resourceVersion": "%d", "labels": %s},
-         "spec": {"providerID": "%s", "taints": %s}, "status": %s}\
-        """
+    {"kind": "Node", "apiVersion": "v1",
+     "metadata": {"name": "%s", "uid": "%s", "resourceVersion": "%d", "labels": %s},
+     "spec": {"providerID": "%s", "taints": %s}, "status": %s}\
+    """
         .formatted(name, uid, version, labels, provider, taints, status);
   }
 

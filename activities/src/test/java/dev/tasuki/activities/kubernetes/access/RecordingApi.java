@@ -71,13 +71,15 @@ final class RecordingApi implements AutoCloseable {
     String answer =
         review
             ? """
-              {"kind": "SelfSubjectAccessReview", "apiVersion": "authorization.k8s.io/v1",
-               "status": {"allowed": %s}}"""
+            {"kind": "SelfSubjectAccessReview", "apiVersion": "authorization.k8s.io/v1",
+             "status": {"allowed": %s}}\
+            """
                 .formatted(strong.contains(token) && !body.contains("\"groups\""))
             : """
-              {"kind": "Node", "apiVersion": "v1",
-               "metadata": {"name": "n1", "uid": "uid-of-n1", "resourceVersion": "7"},
-               "spec": {}}""";
+            {"kind": "Node", "apiVersion": "v1",
+             "metadata": {"name": "n1", "uid": "uid-of-n1", "resourceVersion": "7"},
+             "spec": {}}\
+            """;
     int status = unknown.contains(token) ? 401 : review ? 201 : 200;
     LoopbackServer.answer(exchange, status, "application/json", answer);
   }

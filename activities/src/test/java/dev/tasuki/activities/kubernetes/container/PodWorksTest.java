@@ -48,15 +48,14 @@ class PodWorksTest {
   void onlyATextThatLacksItsBeginningOrItsEndIsReportedAsAltered() {
     AlterationLog log = new AlterationLog();
     Object kept =
-        log.during(
-            () ->
-                Map.of(
-                    "whole",
-                    PodWorks.NONE.kept("***", false),
-                    "head",
-                    PodWorks.NONE.kept("a", true),
-                    "tail",
-                    PodWorks.NONE.kept("b ".repeat(10_000), false)));
+        log.during(() ->
+            Map.of(
+                "whole",
+                PodWorks.NONE.kept("***", false),
+                "head",
+                PodWorks.NONE.kept("a", true),
+                "tail",
+                PodWorks.NONE.kept("b ".repeat(10_000), false)));
     assertThat(log.in(Json.tree(kept)).parts()).containsOnlyKeys("head", "tail");
   }
 

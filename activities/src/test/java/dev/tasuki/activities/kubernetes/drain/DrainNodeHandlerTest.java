@@ -242,11 +242,10 @@ class DrainNodeHandlerTest {
     assertThat(cluster.evictionsOf("api-3")).isOne();
     assertThat(output.blocked())
         .singleElement()
-        .satisfies(
-            blocked -> {
-              assertThat(blocked.pod()).isEqualTo("api-3");
-              assertThat(blocked.reason()).contains("more than one disruption budget");
-            });
+        .satisfies(blocked -> {
+          assertThat(blocked.pod()).isEqualTo("api-3");
+          assertThat(blocked.reason()).contains("more than one disruption budget");
+        });
   }
 
   @Test

@@ -16,9 +16,9 @@ class CheckMeshHandlerTest {
                 "istio",
                 ToolJob.json(
                     """
-                        [{"code":"IST0102","level":"Info","message":"not injected","origin":"Namespace shop"},
-                         {"code":"IST0101","level":"Error","message":"Referenced host not found","origin":"VirtualService shop/api"}]
-                        """))
+                    [{"code":"IST0102","level":"Info","message":"not injected","origin":"Namespace shop"},
+                     {"code":"IST0101","level":"Error","message":"Referenced host not found","origin":"VirtualService shop/api"}]
+                    """))
             .orElseThrow();
     assertThat(findings).extracting(Finding::level).containsExactly("error", "info");
     assertThat(findings.getFirst().where()).isEqualTo("VirtualService shop/api");
@@ -31,10 +31,10 @@ class CheckMeshHandlerTest {
                 "linkerd",
                 ToolJob.json(
                     """
-                        {"success":false,"categories":[{"categoryName":"linkerd-identity","checks":[
-                          {"description":"trust anchors are valid","result":"success"},
-                          {"description":"issuer cert is valid","error":"expired","result":"error"}]}]}
-                        """))
+                    {"success":false,"categories":[{"categoryName":"linkerd-identity","checks":[
+                      {"description":"trust anchors are valid","result":"success"},
+                      {"description":"issuer cert is valid","error":"expired","result":"error"}]}]}
+                    """))
             .orElseThrow();
     assertThat(findings)
         .containsExactly(

@@ -46,11 +46,10 @@ final class GivenFieldsTest {
 
   @Test
   void labelsAnnotationsOwnersAndAnyOtherFieldsCanBeSet() {
-    assertThatCode(
-            () ->
-                check(
-                    "{'metadata': {'labels': {'a': 'b'}, 'annotations': {}, 'ownerReferences': []},"
-                        + " 'spec': {'replicas': 0, 'empty': '', 'list': [1, 'two']}}"))
+    assertThatCode(() ->
+            check(
+                "{'metadata': {'labels': {'a': 'b'}, 'annotations': {}, 'ownerReferences': []},"
+                    + " 'spec': {'replicas': 0, 'empty': '', 'list': [1, 'two']}}"))
         .doesNotThrowAnyException();
   }
 }

@@ -331,10 +331,9 @@ class KindsTest {
   void aCustomResourceThatTheClusterDoesNotHaveIsNamed() {
     serveNodeClaims();
 
-    assertThatThrownBy(
-            () ->
-                new GetObjectHandler(cluster)
-                    .act(new GetObject.Input("NodeClame", "karpenter.sh/v1", "", "x"), attempt))
+    assertThatThrownBy(() ->
+            new GetObjectHandler(cluster)
+                .act(new GetObject.Input("NodeClame", "karpenter.sh/v1", "", "x"), attempt))
         .isInstanceOf(RunbookException.class)
         .hasMessage("the cluster has no resource \"NodeClame\" of \"karpenter.sh/v1\"");
   }

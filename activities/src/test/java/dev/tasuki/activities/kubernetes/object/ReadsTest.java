@@ -81,10 +81,9 @@ class ReadsTest {
 
   @Test
   void whatDoesNotExistIsNamed() {
-    assertThatThrownBy(
-            () ->
-                new GetObjectHandler(cluster)
-                    .act(new GetObject.Input("Deployment", "", "shop", "api"), attempt))
+    assertThatThrownBy(() ->
+            new GetObjectHandler(cluster)
+                .act(new GetObject.Input("Deployment", "", "shop", "api"), attempt))
         .isInstanceOf(RunbookException.class)
         .hasMessage("cluster \"prod-a\" has no Deployment \"shop/api\"");
   }

@@ -62,25 +62,24 @@ final class ApiCallsIT {
   /** Answers every request so, and then cuts the connection, or leaves it as it is. */
   private void answers(String text, boolean cuts) {
     Thread.ofVirtual()
-        .start(
-            () -> {
-              while (!door.isClosed()) {
-                try (Socket guest = door.accept()) {
-                  InputStream in = guest.getInputStream();
-                  StringBuilder head = new StringBuilder();
-                  while (head.indexOf("\r\n\r\n") < 0) {
-                    head.append((char) in.read());
-                  }
-                  guest.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
-                  guest.getOutputStream().flush();
-                  if (!cuts) {
-                    over.await();
-                  }
-                } catch (IOException | InterruptedException left) {
-                  assertThat(left).as("the door is closed, or whoever asked has left").isNotNull();
-                }
+        .start(() -> {
+          while (!door.isClosed()) {
+            try (Socket guest = door.accept()) {
+              InputStream in = guest.getInputStream();
+              StringBuilder head = new StringBuilder();
+              while (head.indexOf("\r\n\r\n") < 0) {
+                head.append((char) in.read());
               }
-            });
+              guest.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
+              guest.getOutputStream().flush();
+              if (!cuts) {
+                over.await();
+              }
+            } catch (IOException | InterruptedException left) {
+              assertThat(left).as("the door is closed, or whoever asked has left").isNotNull();
+            }
+          }
+        });
   }
 
   private Throwable thrown() {
@@ -88,12 +87,9 @@ final class ApiCallsIT {
   }
 
   private static Throwable thrown(KubernetesClient client) {
-    return catchThrowable(
-        () ->
-            ApiCalls.get(
-                client,
-                "/api/v1/nodes/x",
-                body -> Json.mapper().readValue(body, ObjectNode.class)));
+    return catchThrowable(() ->
+        ApiCalls.get(
+            client, "/api/v1/nodes/x", body -> Json.mapper().readValue(body, ObjectNode.class)));
   }
 
   private static Optional<TargetFailure> read(Throwable thrown) {

@@ -18,33 +18,33 @@ import org.junit.jupiter.api.Test;
 class IdlePodTest {
   private static final String TEMPLATE =
       """
-    metadata:
-      labels: { app: db, sidecar.istio.io/inject: "true" }
-      annotations:
-        vault.hashicorp.com/role: db
-        container.apparmor.security.beta.kubernetes.io/consumer: runtime/default
-    spec:
-      serviceAccountName: db
-      restartPolicy: Always
-      subdomain: db
-      affinity:
-        nodeAffinity: {}
-        podAntiAffinity: {}
-      volumes: [{ name: settings, configMap: { name: db } }, { name: spool, persistentVolumeClaim: { claimName: spool } }]
-      initContainers: [{ name: migrate }, { name: mesh, restartPolicy: Always }]
-      containers:
-        - { name: consumer, volumeMounts: [{ name: spool, mountPath: /spool }] }
-        - { name: proxy, ports: [{ containerPort: 1, hostPort: 1 }], readinessProbe: {}, livenessProbe: {} }
-        - name: app
-          args: [serve]
-          env: [{ name: MODE, value: production }]
-          resources: { requests: { cpu: "2" }, limits: { memory: 4Gi } }
-          startupProbe: {}
-          readinessProbe: {}
-          livenessProbe: {}
-          lifecycle: {}
-          volumeMounts: [{ name: settings, mountPath: /settings }, { name: of-replica, mountPath: /data }]
-    """;
+      metadata:
+        labels: { app: db, sidecar.istio.io/inject: "true" }
+        annotations:
+          vault.hashicorp.com/role: db
+          container.apparmor.security.beta.kubernetes.io/consumer: runtime/default
+      spec:
+        serviceAccountName: db
+        restartPolicy: Always
+        subdomain: db
+        affinity:
+          nodeAffinity: {}
+          podAntiAffinity: {}
+        volumes: [{ name: settings, configMap: { name: db } }, { name: spool, persistentVolumeClaim: { claimName: spool } }]
+        initContainers: [{ name: migrate }, { name: mesh, restartPolicy: Always }]
+        containers:
+          - { name: consumer, volumeMounts: [{ name: spool, mountPath: /spool }] }
+          - { name: proxy, ports: [{ containerPort: 1, hostPort: 1 }], readinessProbe: {}, livenessProbe: {} }
+          - name: app
+            args: [serve]
+            env: [{ name: MODE, value: production }]
+            resources: { requests: { cpu: "2" }, limits: { memory: 4Gi } }
+            startupProbe: {}
+            readinessProbe: {}
+            livenessProbe: {}
+            lifecycle: {}
+            volumeMounts: [{ name: settings, mountPath: /settings }, { name: of-replica, mountPath: /data }]
+      """;
 
   private final PodTemplateSpec copy = copy(TEMPLATE);
 
@@ -104,28 +104,26 @@ class IdlePodTest {
   void theVolumesOfAnImageGetAGroupOnlyIfTheRunnerNamesOne() {
     assertThat(
             Stream.of(Optional.of(2000L), Optional.<Long>empty())
-                .map(
-                    group -> {
-                      var source =
-                          new JobRunner.FromImage("tools", List.of(), Optional.empty(), group);
-                      JobRunner runner =
-                          new JobRunner(
-                              "ops", source, Optional.empty(), Optional.empty(), new TreeMap<>());
-                      return IdlePod.of(
-                              runner,
-                              source,
-                              new RunnerIdentity(
-                                  "admin",
-                                  false,
-                                  false,
-                                  List.of(),
-                                  Optional.empty(),
-                                  Optional.empty(),
-                                  Optional.empty()))
-                          .getSpec()
-                          .getSecurityContext()
-                          .getFsGroup();
-                    }))
+                .map(group -> {
+                  var source = new JobRunner.FromImage("tools", List.of(), Optional.empty(), group);
+                  JobRunner runner =
+                      new JobRunner(
+                          "ops", source, Optional.empty(), Optional.empty(), new TreeMap<>());
+                  return IdlePod.of(
+                          runner,
+                          source,
+                          new RunnerIdentity(
+                              "admin",
+                              false,
+                              false,
+                              List.of(),
+                              Optional.empty(),
+                              Optional.empty(),
+                              Optional.empty()))
+                      .getSpec()
+                      .getSecurityContext()
+                      .getFsGroup();
+                }))
         .containsExactly(2000L, null);
   }
 }

@@ -123,10 +123,9 @@ class ScriptPodsTest {
   void aRefusedExecSendsNothingAndProvesNoLoss(int status, RunbookError error) {
     execStatus = status;
 
-    assertThatThrownBy(
-            () ->
-                new ExecShell(namespace("shop"), INSTANCE)
-                    .run(new byte[1], Duration.ofMinutes(1), () -> execs.add("fence")))
+    assertThatThrownBy(() ->
+            new ExecShell(namespace("shop"), INSTANCE)
+                .run(new byte[1], Duration.ofMinutes(1), () -> execs.add("fence")))
         .isInstanceOfSatisfying(
             RunbookException.class, e -> assertThat(e.error()).isEqualTo(error));
     assertThat(execs)
@@ -156,19 +155,17 @@ class ScriptPodsTest {
   void aProtectedNamespaceIsRefused(String name) {
     namespace("shop").refuseProtected();
     assertThatThrownBy(namespace(name)::refuseProtected).hasMessageContaining("may-change");
-    assertThatThrownBy(
-            () ->
-                namespace(name).workload(new RunnerWorkload(name, "Deployment", "web", List.of())))
+    assertThatThrownBy(() ->
+            namespace(name).workload(new RunnerWorkload(name, "Deployment", "web", List.of())))
         .hasMessageContaining("may-change");
   }
 
   @Test
   void labelsAreRefusedOnlyIfTheyMatchAWholeSelector() {
     namespace("shop").refuseServed(Map.of("app", "web"));
-    assertThatThrownBy(
-            () ->
-                namespace("shop")
-                    .refuseServed(Map.of("app", "web", "tier", "front", "role", "console")))
+    assertThatThrownBy(() ->
+            namespace("shop")
+                .refuseServed(Map.of("app", "web", "tier", "front", "role", "console")))
         .hasMessageContaining("shop/Service/one");
   }
 }

@@ -42,16 +42,16 @@ class SendMailHandlerTest {
   private static final String YAML =
       HandlersOfYaml.LOOPBACK
           + """
-      systems:
-        relay: { kind: smtp, host: mail.test, port: %d, from: tasuki@shop.test, domains: [shop.test], %s }
-      people:
-        members:
-          aiko: { mail: aiko@home.test, substitute: { by: ben, until: 2999-01-01 } }
-          ben: { mail: ben@shop.test }
-          chie:
-        groups: { "@sre": [aiko, chie] }
-        roles: { "@csirt": "@sre" }
-      """;
+          systems:
+            relay: { kind: smtp, host: mail.test, port: %d, from: tasuki@shop.test, domains: [shop.test], %s }
+          people:
+            members:
+              aiko: { mail: aiko@home.test, substitute: { by: ben, until: 2999-01-01 } }
+              ben: { mail: ben@shop.test }
+              chie:
+            groups: { "@sre": [aiko, chie] }
+            roles: { "@csirt": "@sre" }
+          """;
 
   @AutoClose private final Mailbox box = new Mailbox(server -> server);
   private final HandlersOfYaml handlers =
@@ -138,21 +138,19 @@ class SendMailHandlerTest {
     SSLContext context = root.issue("mail.test", 9).shownWith();
     List<String> logins = new CopyOnWriteArrayList<>();
     var login =
-        new EasyAuthenticationHandlerFactory(
-            (_, password, _) -> {
-              logins.add(password);
-              if (!password.equals(HandlersOfYaml.SECRET)) {
-                throw new LoginFailedException();
-              }
-            });
+        new EasyAuthenticationHandlerFactory((_, password, _) -> {
+          logins.add(password);
+          if (!password.equals(HandlersOfYaml.SECRET)) {
+            throw new LoginFailedException();
+          }
+        });
     try (Mailbox secure =
-        new Mailbox(
-            server ->
-                (tls.equals("implicit")
-                        ? server.serverSocketFactory(context)
-                        : server.requireTLS().startTlsSocketFactory(context))
-                    .requireAuth()
-                    .authenticationHandlerFactory(login))) {
+        new Mailbox(server ->
+            (tls.equals("implicit")
+                    ? server.serverSocketFactory(context)
+                    : server.requireTLS().startTlsSocketFactory(context))
+                .requireAuth()
+                .authenticationHandlerFactory(login))) {
       String keys = "user: tasuki, password: env:SECRET, tls: " + tls;
       String trusting =
           YAML.formatted(
@@ -175,10 +173,9 @@ class SendMailHandlerTest {
 
   @Test
   void aPasswordWithoutTlsIsAMistakeInTheConfiguration() {
-    assertThatThrownBy(
-            () ->
-                HandlersOfYaml.of(
-                    YAML.formatted(box.port(), "tls: none, user: a, password: env:SECRET")))
+    assertThatThrownBy(() ->
+            HandlersOfYaml.of(
+                YAML.formatted(box.port(), "tls: none, user: a, password: env:SECRET")))
         .hasMessageContaining("unencrypted");
   }
 

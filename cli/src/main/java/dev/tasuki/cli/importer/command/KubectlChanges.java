@@ -204,9 +204,8 @@ final class KubectlChanges {
     return patch instanceof List
         || (patch instanceof Map<?, ?> map
             && map.entrySet().stream()
-                .anyMatch(
-                    one ->
-                        one.getKey().toString().startsWith("$") || needsStrategy(one.getValue())));
+                .anyMatch(one ->
+                    one.getKey().toString().startsWith("$") || needsStrategy(one.getValue())));
   }
 
   /** Labels or annotations. */

@@ -51,11 +51,10 @@ final class KubectlCommand {
         };
     arguments.requireAllTaken();
     changes.remember(steps);
-    context.ifPresent(
-        name ->
-            steps.stream()
-                .filter(step -> !step.id().isEmpty())
-                .forEach(step -> step.set("target", settings.target("cluster", name))));
+    context.ifPresent(name ->
+        steps.stream()
+            .filter(step -> !step.id().isEmpty())
+            .forEach(step -> step.set("target", settings.target("cluster", name))));
     return steps;
   }
 }

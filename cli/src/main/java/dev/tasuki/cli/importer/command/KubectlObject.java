@@ -79,11 +79,10 @@ record KubectlObject(ReviewedKind kind, String namespace, String name) {
     String name = dot < 0 ? word : word.substring(0, dot);
     return ReviewedKinds.all().stream()
         .filter(kind -> dot < 0 || kind.group().equals(word.substring(dot + 1)))
-        .filter(
-            kind ->
-                kind.resource().equals(name)
-                    || kind.kind().equalsIgnoreCase(name)
-                    || SHORT_NAMES.contains(name + "=" + kind.resource()))
+        .filter(kind ->
+            kind.resource().equals(name)
+                || kind.kind().equalsIgnoreCase(name)
+                || SHORT_NAMES.contains(name + "=" + kind.resource()))
         .findFirst();
   }
 

@@ -58,13 +58,10 @@ public final class DraftScript {
     ShellQuoting quoting = new ShellQuoting(template);
     return Pattern.compile(DraftText.OPEN + "(" + RUNNER_SECRET + ")?(.*?)" + DraftText.CLOSE)
         .matcher(template)
-        .replaceAll(
-            found -> {
-              String value = found.group(1) == null ? "$0" : "<$2>";
-              return quoting.at(found.start()) == ShellQuoting.Context.CODE
-                  ? "'" + value + "'"
-                  : value;
-            });
+        .replaceAll(found -> {
+          String value = found.group(1) == null ? "$0" : "<$2>";
+          return quoting.at(found.start()) == ShellQuoting.Context.CODE ? "'" + value + "'" : value;
+        });
   }
 
   public String id() {
@@ -204,13 +201,12 @@ public final class DraftScript {
             "outputs", outputs.isEmpty() ? "" : outputs));
     with.put("script", new DraftStep.Verbatim(script.strip()));
     DraftStep step = DraftStep.action(id, DraftStep.SCRIPT, with);
-    secrets.forEach(
-        (name, reference) -> {
-          if (reference.toString().startsWith(RUNNER_SECRET)) {
-            String secret = reference.toString().substring(RUNNER_SECRET.length());
-            step.decide(draft.text("draft.todo.secret", name, secret, constantCase(secret)));
-          }
-        });
+    secrets.forEach((name, reference) -> {
+      if (reference.toString().startsWith(RUNNER_SECRET)) {
+        String secret = reference.toString().substring(RUNNER_SECRET.length());
+        step.decide(draft.text("draft.todo.secret", name, secret, constantCase(secret)));
+      }
+    });
     decisions.forEach(step::decide);
     return step;
   }

@@ -173,15 +173,14 @@ public final class DraftText {
     String named =
         SECRET_VALUE
             .matcher(text)
-            .replaceAll(
-                found -> {
-                  String quoted = found.group(2);
-                  String quote = quoted.replaceFirst("(?s)^([\"']?).*", "$1");
-                  String value = quoted.substring(quote.length(), quoted.length() - quote.length());
-                  // A text with variables, such as a JSON body, may hold a literal credential too.
-                  String shown = kept.test(value) ? masked(value, mark) : mark.apply(value);
-                  return Matcher.quoteReplacement(found.group(1) + quote + shown + quote);
-                });
+            .replaceAll(found -> {
+              String quoted = found.group(2);
+              String quote = quoted.replaceFirst("(?s)^([\"']?).*", "$1");
+              String value = quoted.substring(quote.length(), quoted.length() - quote.length());
+              // A text with variables, such as a JSON body, may hold a literal credential too.
+              String shown = kept.test(value) ? masked(value, mark) : mark.apply(value);
+              return Matcher.quoteReplacement(found.group(1) + quote + shown + quote);
+            });
     return Masks.over(
         named,
         found -> {

@@ -143,11 +143,10 @@ public final class WrittenDraft {
     }
     return DraftText.whole(targets.getFirst().toString())
         .map(expression -> draft.parameters().byName.get(expression.replace("params.", "")))
-        .map(
-            definition -> {
-              all.forEach(step -> step.keys.remove("target", targets.getFirst()));
-              return draft.text("draft.todo.target", definition.getOrDefault("description", ""));
-            });
+        .map(definition -> {
+          all.forEach(step -> step.keys.remove("target", targets.getFirst()));
+          return draft.text("draft.todo.target", definition.getOrDefault("description", ""));
+        });
   }
 
   /**

@@ -91,9 +91,8 @@ final class BlockSteps {
     // Without prompts, a line that looks like output may be a command of an unknown program.
     boolean mixed =
         statements.stream()
-            .anyMatch(
-                one ->
-                    one.kind() == Kind.OUTPUT && (!prompted || CommandLines.isCommand(one.text())));
+            .anyMatch(one ->
+                one.kind() == Kind.OUTPUT && (!prompted || CommandLines.isCommand(one.text())));
     Unit unit = new Unit(0, Optional.of(draft.text("draft.why.mixed")), new ArrayList<>());
     int comment = -1;
     boolean remarked = false;
@@ -144,27 +143,24 @@ final class BlockSteps {
         last.contains("$(")
             && ShellNames.setBy(next).isEmpty()
             && ShellNames.setBy(last).stream()
-                .anyMatch(
-                    name ->
-                        AutomatedCommands.reads(document, name)
-                            > AutomatedCommands.reads(String.join("\n", block), name));
+                .anyMatch(name ->
+                    AutomatedCommands.reads(document, name)
+                        > AutomatedCommands.reads(String.join("\n", block), name));
     return !Checks.onlyReads(next) && (saves || Checks.is(ShellWords.pipelines(last).getLast()));
   }
 
   private Optional<String> why(ShellStatement statement, String command, boolean mixed) {
     return certainty
         .doubt(command)
-        .or(
-            () ->
-                Optional.of(draft.text("draft.why.unclear"))
-                    .filter(_ -> statement.kind() == Kind.UNCLEAR))
+        .or(() ->
+            Optional.of(draft.text("draft.why.unclear"))
+                .filter(_ -> statement.kind() == Kind.UNCLEAR))
         .or(() -> Optional.of(draft.text("draft.why.mixed")).filter(_ -> mixed))
         .or(() -> CommandDoubts.about(draft, command))
         .or(() -> certainty.unknownMachine(command))
-        .or(
-            () ->
-                Optional.of(draft.text("draft.why.neededByHand"))
-                    .filter(_ -> draft.isLeftToPerson(command)));
+        .or(() ->
+            Optional.of(draft.text("draft.why.neededByHand"))
+                .filter(_ -> draft.isLeftToPerson(command)));
   }
 
   private void add(List<DraftStep> steps, Part.Code code, Unit unit, int to, Around around) {

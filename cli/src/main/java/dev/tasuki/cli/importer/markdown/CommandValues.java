@@ -71,12 +71,11 @@ final class CommandValues {
     String text =
         PlaceholderSyntax.IN_SCRIPT
             .matcher(command)
-            .replaceAll(
-                found ->
-                    Matcher.quoteReplacement(
-                        isPlaceholder(command, quoting, found)
-                            ? value.apply(nameAt(PlaceholderSyntax.name(found), command, found), "")
-                            : found.group()));
+            .replaceAll(found ->
+                Matcher.quoteReplacement(
+                    isPlaceholder(command, quoting, found)
+                        ? value.apply(nameAt(PlaceholderSyntax.name(found), command, found), "")
+                        : found.group()));
     int own =
         text.matches("(?s)(?:\\w+=\\$\\()?kubectl\\h.*")
             ? text.split("\\||\\s--\\s", 2)[0].length()

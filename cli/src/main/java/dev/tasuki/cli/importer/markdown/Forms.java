@@ -70,9 +70,8 @@ record Forms(Draft draft) {
     return introductions.isEmpty()
         ? ""
         : introductions.stream()
-            .map(
-                text ->
-                    "> " + shortened(text.replaceAll("\\s+", " "), Math.min(most, INTRODUCTION)))
+            .map(text ->
+                "> " + shortened(text.replaceAll("\\s+", " "), Math.min(most, INTRODUCTION)))
             .collect(Collectors.joining("\n", draft.text("draft.ask.under") + "\n", ""));
   }
 

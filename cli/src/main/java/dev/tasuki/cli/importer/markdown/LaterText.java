@@ -24,9 +24,8 @@ final class LaterText {
         sections.stream()
             .filter(Section::hasCommands)
             .findFirst()
-            .or(
-                () ->
-                    sections.stream().filter(one -> one.prose().findAny().isPresent()).findFirst())
+            .or(() ->
+                sections.stream().filter(one -> one.prose().findAny().isPresent()).findFirst())
             .map(Section::line)
             .orElse(end);
   }

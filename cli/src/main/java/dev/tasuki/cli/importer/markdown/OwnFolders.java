@@ -53,14 +53,13 @@ final class OwnFolders {
     commands.forEach(one -> folderMadeBy(one).ifPresent(folder -> makes.add("cd " + folder)));
     return PortableCommands.is(statement, inOwnFolder)
         || commands.stream()
-            .allMatch(
-                one ->
-                    PortableCommands.is(one, inOwnFolder)
-                        || folderMadeBy(one).isPresent()
-                        || entersOwnFolder(one)
-                        || makes.contains(one.replace("\"", ""))
-                        || functions.stream()
-                            .anyMatch(name -> one.matches(name + "(?:\\h[^|<>(`]*)?")));
+            .allMatch(one ->
+                PortableCommands.is(one, inOwnFolder)
+                    || folderMadeBy(one).isPresent()
+                    || entersOwnFolder(one)
+                    || makes.contains(one.replace("\"", ""))
+                    || functions.stream()
+                        .anyMatch(name -> one.matches(name + "(?:\\h[^|<>(`]*)?")));
   }
 
   private static Optional<String> folderMadeBy(String command) {

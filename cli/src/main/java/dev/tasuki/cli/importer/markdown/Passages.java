@@ -12,14 +12,13 @@ final class Passages {
   static String text(List<? extends Part> parts) {
     return Forms.paragraphs(
         parts.stream()
-            .map(
-                part ->
-                    switch ((Part) part) {
-                      case Part.Prose prose -> prose.text();
-                      case Part.Code code -> Forms.fenced(String.join("\n", code.lines()));
-                      case Section inner -> "- " + inner.title();
-                      case Part.Hidden _ -> "";
-                    })
+            .map(part ->
+                switch ((Part) part) {
+                  case Part.Prose prose -> prose.text();
+                  case Part.Code code -> Forms.fenced(String.join("\n", code.lines()));
+                  case Section inner -> "- " + inner.title();
+                  case Part.Hidden _ -> "";
+                })
             .toList());
   }
 

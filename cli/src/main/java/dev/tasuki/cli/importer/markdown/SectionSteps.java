@@ -151,11 +151,10 @@ public final class SectionSteps {
           boolean near = inner.isTab() || (section.line() > 0 && !isWhole(section));
           List<String> above =
               introductions.above(inner.line()).stream()
-                  .filter(
-                      text ->
-                          near
-                              || (SectionRoles.isNumbered(inner.title())
-                                  && SectionRoles.isConditional(text)))
+                  .filter(text ->
+                      near
+                          || (SectionRoles.isNumbered(inner.title())
+                              && SectionRoles.isConditional(text)))
                   .toList();
           List<Section> options = optionsAt(parts, at);
           if (options.size() > 1) {
@@ -324,9 +323,8 @@ public final class SectionSteps {
   private List<Section> optionsAt(List<Part> parts, int first) {
     return parts.stream()
         .skip(first)
-        .takeWhile(
-            part ->
-                part instanceof Section one && roles.of(one) == Role.CHOICE && one.line() <= end)
+        .takeWhile(part ->
+            part instanceof Section one && roles.of(one) == Role.CHOICE && one.line() <= end)
         .map(Section.class::cast)
         .toList();
   }

@@ -93,10 +93,9 @@ final class ShellHistory {
       implied.add(FOLDER);
     }
     return neededBy(List.of(command), implied).stream()
-        .filter(
-            line ->
-                lines.subList(lines.lastIndexOf(line), lines.size()).stream()
-                    .noneMatch(later -> later.text().isEmpty() && later.sets().equals(line.sets())))
+        .filter(line ->
+            lines.subList(lines.lastIndexOf(line), lines.size()).stream()
+                .noneMatch(later -> later.text().isEmpty() && later.sets().equals(line.sets())))
         .toList();
   }
 

@@ -113,14 +113,13 @@ final class CommandSteps {
     Optional<String> status =
         tolerated ? DraftText.whole(script.output(ScriptWrapper.STATUS, "int")) : Optional.empty();
     Map<String, String> produced = new HashMap<>();
-    captured.forEach(
-        (variable, filters) -> {
-          String key = variable.substring("RD_DATA_".length()).toLowerCase(Locale.ROOT);
-          String output = "data_" + key;
-          wrapper.capture(
-              output, key, filters.stream().flatMap(one -> DataCapture.of(one).stream()).toList());
-          produced.put(variable, DraftText.whole(script.output(output, "string")).orElseThrow());
-        });
+    captured.forEach((variable, filters) -> {
+      String key = variable.substring("RD_DATA_".length()).toLowerCase(Locale.ROOT);
+      String output = "data_" + key;
+      wrapper.capture(
+          output, key, filters.stream().flatMap(one -> DataCapture.of(one).stream()).toList());
+      produced.put(variable, DraftText.whole(script.output(output, "string")).orElseThrow());
+    });
     JobScript text = new JobScript(job, command.body(), script, wrapper, command.place());
     DraftStep step = command.isLine() ? text.line(command.line()) : text.script();
     if (scope.onHost() && !command.isLocal()) {

@@ -80,13 +80,12 @@ final class ControlSteps {
     return job.variables()
         .filled(command.exported(), scope)
         .filter(value -> !DraftText.namesSecret(name) && DraftText.masked(value).equals(value))
-        .map(
-            value -> {
-              settings.skip("group", "export", "value");
-              String expression = DraftText.expression(value);
-              scope.produce(ContextReference.variable(name), "(" + expression + ")");
-              return JobFailures.holdUnless(
-                  "(" + expression + ").trim() != ''", job.draft().text("rundeck.noValue", name));
-            });
+        .map(value -> {
+          settings.skip("group", "export", "value");
+          String expression = DraftText.expression(value);
+          scope.produce(ContextReference.variable(name), "(" + expression + ")");
+          return JobFailures.holdUnless(
+              "(" + expression + ").trim() != ''", job.draft().text("rundeck.noValue", name));
+        });
   }
 }

@@ -81,10 +81,9 @@ final class JobFailures {
   /** After a loop, the results of its steps are read through its items. */
   void leaveLoop(int mark, String loop) {
     List<String> inside = succeeded.subList(mark, succeeded.size());
-    inside.replaceAll(
-        condition ->
-            "steps.%s.all(one, one.%s)"
-                .formatted(loop, condition.replace("status ==", "status.orValue(0) ==")));
+    inside.replaceAll(condition ->
+        "steps.%s.all(one, one.%s)"
+            .formatted(loop, condition.replace("status ==", "status.orValue(0) ==")));
   }
 
   /**

@@ -114,18 +114,17 @@ final class JobFields {
   /** The paths of all keys that have a value and were not read, in the order of the file. */
   List<String> unread() {
     List<String> paths = new ArrayList<>();
-    values.forEach(
-        (name, value) -> {
-          String key = name.toString();
-          if (read.contains(key) || isEmpty(value)) {
-            return;
-          }
-          if (opened.containsKey(key)) {
-            opened.get(key).forEach(inner -> paths.addAll(inner.unread()));
-          } else {
-            paths.add(path + key);
-          }
-        });
+    values.forEach((name, value) -> {
+      String key = name.toString();
+      if (read.contains(key) || isEmpty(value)) {
+        return;
+      }
+      if (opened.containsKey(key)) {
+        opened.get(key).forEach(inner -> paths.addAll(inner.unread()));
+      } else {
+        paths.add(path + key);
+      }
+    });
     return paths;
   }
 

@@ -74,35 +74,33 @@ final class JobReferences {
     if (child.isPresent() && reference.flag("importOptions")) {
       job.variables()
           .options
-          .forEach(
-              (variable, own) -> {
-                JobOption option = options.get(variable);
-                if (option != null && !option.isSecret() && !own.isSecret()) {
-                  with.put(option.parameter(), argument(option, own.value()));
-                }
-              });
+          .forEach((variable, own) -> {
+            JobOption option = options.get(variable);
+            if (option != null && !option.isSecret() && !own.isSecret()) {
+              with.put(option.parameter(), argument(option, own.value()));
+            }
+          });
     }
     reference.skipIf("importOptions", "false");
     Map<String, String> given = new LinkedHashMap<>();
     if (parse(reference.peek("args"), given)) {
       reference.skip("args");
     }
-    given.forEach(
-        (name, text) -> {
-          JobOption option = options.get(ContextReference.variable("option." + name));
-          Optional<String> value =
-              job.variables().filled(text, scope).filter(one -> DraftText.masked(one).equals(one));
-          if (child.isPresent() && option == null) {
-            step.decide(draft.text("rundeck.todo.argument", name));
-          } else if (value.isEmpty()
-              || (option == null ? DraftText.namesSecret(name) : option.isSecret())) {
-            step.decide(draft.text("rundeck.todo.secretArgument", name));
-          } else if (option == null) {
-            with.put(DraftParameters.free(name, "value", Set.of()), value.get());
-          } else if (!value.get().isEmpty()) {
-            with.put(option.parameter(), argument(option, value.get()));
-          }
-        });
+    given.forEach((name, text) -> {
+      JobOption option = options.get(ContextReference.variable("option." + name));
+      Optional<String> value =
+          job.variables().filled(text, scope).filter(one -> DraftText.masked(one).equals(one));
+      if (child.isPresent() && option == null) {
+        step.decide(draft.text("rundeck.todo.argument", name));
+      } else if (value.isEmpty()
+          || (option == null ? DraftText.namesSecret(name) : option.isSecret())) {
+        step.decide(draft.text("rundeck.todo.secretArgument", name));
+      } else if (option == null) {
+        with.put(DraftParameters.free(name, "value", Set.of()), value.get());
+      } else if (!value.get().isEmpty()) {
+        with.put(option.parameter(), argument(option, value.get()));
+      }
+    });
     child.ifPresent(known -> passOn(known, with));
     return with;
   }
@@ -113,11 +111,9 @@ final class JobReferences {
         .draft()
         .parameters()
         .required()
-        .forEach(
-            (name, definition) ->
-                with.computeIfAbsent(
-                    name,
-                    _ -> draft.parameters().declare(child.id() + " " + name, name, definition)));
+        .forEach((name, definition) ->
+            with.computeIfAbsent(
+                name, _ -> draft.parameters().declare(child.id() + " " + name, name, definition)));
   }
 
   private static Object argument(JobOption option, String value) {

@@ -59,9 +59,8 @@ final class JobScript {
         .results()
         .map(MatchResult::group)
         .distinct()
-        .forEach(
-            token ->
-                job.notes().decide(job.draft().text("rundeck.todo.literalToken", place, token)));
+        .forEach(token ->
+            job.notes().decide(job.draft().text("rundeck.todo.literalToken", place, token)));
     return wrapped(words(line));
   }
 

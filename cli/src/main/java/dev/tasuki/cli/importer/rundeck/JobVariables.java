@@ -104,10 +104,8 @@ final class JobVariables {
     return Optional.of(
         ContextReference.IN_COMMAND
             .matcher(text)
-            .replaceAll(
-                one ->
-                    Matcher.quoteReplacement(
-                        value(ContextReference.variable(one.group(1)), scope))));
+            .replaceAll(one ->
+                Matcher.quoteReplacement(value(ContextReference.variable(one.group(1)), scope))));
   }
 
   private static boolean isSecret(String value) {

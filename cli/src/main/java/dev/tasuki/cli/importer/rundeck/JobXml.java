@@ -68,12 +68,11 @@ final class JobXml {
       throw new NotUnderstoodException("rundeck.file.xml");
     }
     List<Object> items = new ArrayList<>(found);
-    jobs.forEach(
-        (key, value) -> {
-          if (!key.equals("job")) {
-            items.add(Map.of(key, value));
-          }
-        });
+    jobs.forEach((key, value) -> {
+      if (!key.equals("job")) {
+        items.add(Map.of(key, value));
+      }
+    });
     return items;
   }
 
@@ -102,9 +101,8 @@ final class JobXml {
       return own;
     }
     Map<String, Object> map = new LinkedHashMap<>();
-    children.forEach(
-        (key, all) ->
-            map.put(key, all.size() > 1 || REPEATED.contains(key) ? all : all.getFirst()));
+    children.forEach((key, all) ->
+        map.put(key, all.size() > 1 || REPEATED.contains(key) ? all : all.getFirst()));
     if (!own.isEmpty()) {
       map.put(TEXT, own);
     }

@@ -27,17 +27,16 @@ final class ScriptTokens {
     ShellQuoting quoting = new ShellQuoting(command);
     return ContextReference.IN_COMMAND
         .matcher(command)
-        .replaceAll(
-            found -> {
-              String variable = ContextReference.variable(found.group(1));
-              boolean bare = quoting.at(found.start()) == ShellQuoting.Context.CODE;
-              if (bare && found.group(1).startsWith("unquoted")) {
-                return "\\${" + variable + "}";
-              }
-              return bare && isWord(command, found) && mayBeEmpty.test(variable)
-                  ? "\\${" + variable + ":+\"\\$" + variable + "\"}"
-                  : DraftText.of(variable);
-            });
+        .replaceAll(found -> {
+          String variable = ContextReference.variable(found.group(1));
+          boolean bare = quoting.at(found.start()) == ShellQuoting.Context.CODE;
+          if (bare && found.group(1).startsWith("unquoted")) {
+            return "\\${" + variable + "}";
+          }
+          return bare && isWord(command, found) && mayBeEmpty.test(variable)
+              ? "\\${" + variable + ":+\"\\$" + variable + "\"}"
+              : DraftText.of(variable);
+        });
   }
 
   /** A text as one word of a command. Its context variables are still replaced. */
@@ -59,15 +58,14 @@ final class ScriptTokens {
     ShellQuoting quoting = new ShellQuoting(script);
     return ContextReference.IN_SCRIPT
         .matcher(script)
-        .replaceAll(
-            found -> {
-              String variable = ContextReference.variable(found.group(1));
-              if (quoting.at(found.start()) != ShellQuoting.Context.CODE) {
-                return DraftText.of(variable);
-              }
-              unquoted.accept(variable);
-              return "\\${" + variable + "}";
-            });
+        .replaceAll(found -> {
+          String variable = ContextReference.variable(found.group(1));
+          if (quoting.at(found.start()) != ShellQuoting.Context.CODE) {
+            return DraftText.of(variable);
+          }
+          unquoted.accept(variable);
+          return "\\${" + variable + "}";
+        });
   }
 
   /** Masks the credentials of a script, without taking a token for one. */
@@ -80,10 +78,9 @@ final class ScriptTokens {
   static String inPython(String script) {
     return PYTHON_TEXT
         .matcher(script)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    "".equals(found.group(1)) ? pythonString(found.group()) : found.group()));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                "".equals(found.group(1)) ? pythonString(found.group()) : found.group()));
   }
 
   private static String pythonString(String string) {
@@ -91,10 +88,9 @@ final class ScriptTokens {
     String joined =
         ContextReference.IN_SCRIPT
             .matcher(string)
-            .replaceAll(
-                found ->
-                    "%s + __import__(\"os\").environ[\"%s\"] + %s"
-                        .formatted(quote, ContextReference.variable(found.group(1)), quote));
+            .replaceAll(found ->
+                "%s + __import__(\"os\").environ[\"%s\"] + %s"
+                    .formatted(quote, ContextReference.variable(found.group(1)), quote));
     return joined.equals(string)
         ? string
         : "(" + joined.replaceAll("^(''|\"\") \\+ | \\+ (''|\"\")$", "") + ")";

@@ -13,11 +13,8 @@ public final class CommandLines {
       ResourceText.of(CommandLines.class, "programs.txt")
           .lines()
           .filter(line -> !line.isBlank() && !line.startsWith("#"))
-          .map(
-              line ->
-                  line.replace(".", "\\.")
-                      .replace("*", "(?:[a-z][\\w.-]*|\\d+)?")
-                      .replace(' ', '|'))
+          .map(line ->
+              line.replace(".", "\\.").replace("*", "(?:[a-z][\\w.-]*|\\d+)?").replace(' ', '|'))
           .collect(Collectors.joining("|"));
   private static final Pattern BEGINS_COMMAND =
       Pattern.compile(

@@ -105,11 +105,10 @@ record SsmActions(Draft draft, SsmValues values) {
     String desired =
         SsmFields.asList(inputs.required("DesiredValues")).stream()
             .map(values::text)
-            .map(
-                one ->
-                    selected.type().equals("bool") && DraftText.isConstant(one)
-                        ? one.toLowerCase(Locale.ROOT)
-                        : one)
+            .map(one ->
+                selected.type().equals("bool") && DraftText.isConstant(one)
+                    ? one.toLowerCase(Locale.ROOT)
+                    : one)
             .map(values::asText)
             .collect(Collectors.joining(", ", "[", "]"));
     String value = selected.expression();

@@ -222,12 +222,11 @@ final class SsmFlow {
         .results()
         .map(one -> one.group(1))
         .distinct()
-        .forEach(
-            output -> {
-              String field = DraftParameters.free(output, "value", fields.keySet());
-              outputs.put(output, field);
-              fields.put(field, draft.text("draft.field.value", output));
-            });
+        .forEach(output -> {
+          String field = DraftParameters.free(output, "value", fields.keySet());
+          outputs.put(output, field);
+          fields.put(field, draft.text("draft.field.value", output));
+        });
     boolean reads = step(at).text("action").endsWith("AwsResourceProperty");
     List<DraftStep> tasks = draft.byHand(origin, draft.reason(why), !reads, fields);
     values.forget(name);
@@ -267,10 +266,8 @@ final class SsmFlow {
               .decide(draft.text("draft.todo.branch", draft.reason(why)));
       conditions.clear();
       ways.subList(0, ways.size() - 1)
-          .forEach(
-              way ->
-                  conditions.add(
-                      "steps." + ask.id() + ".next == " + DraftText.expression(name(way))));
+          .forEach(way ->
+              conditions.add("steps." + ask.id() + ".next == " + DraftText.expression(name(way))));
       choose = new DraftStep();
       steps = List.of(ask, choose);
     }

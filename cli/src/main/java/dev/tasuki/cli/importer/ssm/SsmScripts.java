@@ -80,24 +80,24 @@ final class SsmScripts {
   /** A repeated request would run the function twice, so the client never repeats one. */
   private static String invoking(String request) {
     return """
-      import boto3
-      from botocore.config import Config
+    import boto3
+    from botocore.config import Config
 
-      client = boto3.client("lambda", config=Config(read_timeout=900, retries={"total_max_attempts": 1}))
-      result = client.invoke(**%s)
-      result["Payload"] = result["Payload"].read().decode()
-      print(result["Payload"])
-      if "FunctionError" in result:
-          raise SystemExit(result["FunctionError"])
-      """
+    client = boto3.client("lambda", config=Config(read_timeout=900, retries={"total_max_attempts": 1}))
+    result = client.invoke(**%s)
+    result["Payload"] = result["Payload"].read().decode()
+    print(result["Payload"])
+    if "FunctionError" in result:
+        raise SystemExit(result["FunctionError"])
+    """
         .formatted(request);
   }
 
   private static String calling(String handler, String events, String context) {
     return """
-      result = {"Payload": %s(%s, %s)}
-      print(json.dumps(result, default=str))
-      """
+    result = {"Payload": %s(%s, %s)}
+    print(json.dumps(result, default=str))
+    """
         .formatted(handler, events, context);
   }
 

@@ -114,30 +114,26 @@ final class SsmValues {
   String text(Object scalar) {
     return REFERENCE
         .matcher(scalar.toString())
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    Optional.ofNullable(known.get(found.group(1)))
-                        .orElseThrow(
-                            () ->
-                                new NotUnderstoodException("draft.why.reference", found.group()))));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                Optional.ofNullable(known.get(found.group(1)))
+                    .orElseThrow(
+                        () -> new NotUnderstoodException("draft.why.reference", found.group()))));
   }
 
   /** For users: references that are not known stay as they are. */
   String filled(String text) {
     return REFERENCE
         .matcher(text)
-        .replaceAll(
-            found -> {
-              String value = known.getOrDefault(found.group(1), found.group());
-              return Matcher.quoteReplacement(
-                  switch (draft.parameters().typeOf(value)) {
-                    case "list" ->
-                        DraftText.of(DraftText.whole(value).orElseThrow() + ".join(\",\")");
-                    case "other" -> found.group();
-                    default -> value;
-                  });
-            });
+        .replaceAll(found -> {
+          String value = known.getOrDefault(found.group(1), found.group());
+          return Matcher.quoteReplacement(
+              switch (draft.parameters().typeOf(value)) {
+                case "list" -> DraftText.of(DraftText.whole(value).orElseThrow() + ".join(\",\")");
+                case "other" -> found.group();
+                default -> value;
+              });
+        });
   }
 
   /** The expression for one of the choices of {@code aws:branch}. */

@@ -80,26 +80,25 @@ public final class CredentialMasking {
     boolean variables = isEnvironment(key) && !map.has("name");
     ObjectNode copy = map.objectNode();
     map.properties()
-        .forEach(
-            field -> {
-              String name = field.getKey();
-              String at = path + "/" + name;
-              JsonNode value = field.getValue();
-              boolean all =
-                  name.equals("stringData")
-                      || (secret && name.equals("data"))
-                      || (variable && name.equals("value"))
-                      || (variables && value.isValueNode());
-              if (all) {
-                copy.set(name, whole(at, value));
-              } else if (name.equals("annotations") && value instanceof ObjectNode notes) {
-                copy.set(name, annotations(at, secret, notes));
-              } else if (COMMAND_LINES.contains(name) && isWords(value)) {
-                copy.set(name, words(at, name, map));
-              } else {
-                copy.set(name, seen(at, name, value));
-              }
-            });
+        .forEach(field -> {
+          String name = field.getKey();
+          String at = path + "/" + name;
+          JsonNode value = field.getValue();
+          boolean all =
+              name.equals("stringData")
+                  || (secret && name.equals("data"))
+                  || (variable && name.equals("value"))
+                  || (variables && value.isValueNode());
+          if (all) {
+            copy.set(name, whole(at, value));
+          } else if (name.equals("annotations") && value instanceof ObjectNode notes) {
+            copy.set(name, annotations(at, secret, notes));
+          } else if (COMMAND_LINES.contains(name) && isWords(value)) {
+            copy.set(name, words(at, name, map));
+          } else {
+            copy.set(name, seen(at, name, value));
+          }
+        });
     return copy;
   }
 
@@ -141,15 +140,14 @@ public final class CredentialMasking {
     ObjectNode copy = annotations.objectNode();
     annotations
         .properties()
-        .forEach(
-            field -> {
-              String name = field.getKey();
-              String at = path + "/" + name;
-              boolean hide =
-                  hidesAnnotation(name)
-                      || (secret && field.getValue().asText().length() > SECRET_ANNOTATION);
-              copy.set(name, hide ? whole(at, field.getValue()) : seen(at, "", field.getValue()));
-            });
+        .forEach(field -> {
+          String name = field.getKey();
+          String at = path + "/" + name;
+          boolean hide =
+              hidesAnnotation(name)
+                  || (secret && field.getValue().asText().length() > SECRET_ANNOTATION);
+          copy.set(name, hide ? whole(at, field.getValue()) : seen(at, "", field.getValue()));
+        });
     return copy;
   }
 
@@ -163,9 +161,8 @@ public final class CredentialMasking {
       case ObjectNode map -> {
         ObjectNode copy = map.objectNode();
         map.properties()
-            .forEach(
-                field ->
-                    copy.set(field.getKey(), whole(path + "/" + field.getKey(), field.getValue())));
+            .forEach(field ->
+                copy.set(field.getKey(), whole(path + "/" + field.getKey(), field.getValue())));
         yield copy;
       }
       case ArrayNode list -> {

@@ -49,14 +49,13 @@ record ScriptedAwsAnswer(String service, String operation, long limit, Refusals 
     paging
         .more()
         .filter(more -> answer.path(TRUNCATED).asBoolean() || answer.at(pointer(more)).asBoolean())
-        .ifPresent(
-            more -> {
-              int last = more.lastIndexOf('.');
-              ObjectNode holder =
-                  last < 0 ? answer : answer.withObject(pointer(more.substring(0, last)));
-              holder.put(more.substring(last + 1), true);
-              answer.put(TRUNCATED, true);
-            });
+        .ifPresent(more -> {
+          int last = more.lastIndexOf('.');
+          ObjectNode holder =
+              last < 0 ? answer : answer.withObject(pointer(more.substring(0, last)));
+          holder.put(more.substring(last + 1), true);
+          answer.put(TRUNCATED, true);
+        });
   }
 
   private static String pointer(String path) {

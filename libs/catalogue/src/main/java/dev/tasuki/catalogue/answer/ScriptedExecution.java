@@ -17,20 +17,19 @@ final class ScriptedExecution {
    */
   static void adapt(ObjectNode answer, JsonNode call) {
     call.path("outputs")
-        .forEachEntry(
-            (name, type) -> {
-              ObjectNode outputs = answer.withObject("/outputs");
-              if (type.asText().equals(DeclaredOutput.Type.SECRET.word())
-                  && !outputs.path(name).asText().startsWith("secret:")) {
-                outputs.put(name, "secret:run/" + name);
-              }
-              JsonNode given = outputs.path(name);
-              if (type.asText().endsWith(DeclaredOutput.Type.FILE.word())
-                  && given.isTextual()
-                  && FileReference.parse(given.asText()).isEmpty()) {
-                outputs.put(name, FileReference.of(given.asText(), new byte[0]).written());
-              }
-            });
+        .forEachEntry((name, type) -> {
+          ObjectNode outputs = answer.withObject("/outputs");
+          if (type.asText().equals(DeclaredOutput.Type.SECRET.word())
+              && !outputs.path(name).asText().startsWith("secret:")) {
+            outputs.put(name, "secret:run/" + name);
+          }
+          JsonNode given = outputs.path(name);
+          if (type.asText().endsWith(DeclaredOutput.Type.FILE.word())
+              && given.isTextual()
+              && FileReference.parse(given.asText()).isEmpty()) {
+            outputs.put(name, FileReference.of(given.asText(), new byte[0]).written());
+          }
+        });
   }
 
   static Optional<Text> failure(JsonNode answer, JsonNode call) {

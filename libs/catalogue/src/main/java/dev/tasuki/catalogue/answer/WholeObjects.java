@@ -53,10 +53,9 @@ public final class WholeObjects {
         // The API server writes every time in UTC and in whole seconds.
         .max(Comparator.comparing(entry -> entry.path("time").asText()))
         .map(entry -> edit(metadata, entry.path("time"), entry.path("manager").asText()))
-        .or(
-            () ->
-                Optional.ofNullable(metadata.get("creationTimestamp"))
-                    .map(created -> edit(metadata, created, "")));
+        .or(() ->
+            Optional.ofNullable(metadata.get("creationTimestamp"))
+                .map(created -> edit(metadata, created, "")));
   }
 
   private static boolean onlyOfStatus(JsonNode entry) {

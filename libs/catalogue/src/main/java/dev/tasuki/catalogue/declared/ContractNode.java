@@ -90,14 +90,13 @@ record ContractNode(String path, JsonNode json) {
   Duration duration(Duration shortest) {
     return DurationText.parse(exact())
         .filter(time -> time.compareTo(shortest) >= 0 && time.compareTo(LONGEST_TIME) <= 0)
-        .orElseThrow(
-            () ->
-                invalid(
-                    Text.of(
-                        "declared.wrong-time",
-                        path,
-                        DurationText.write(shortest),
-                        DurationText.write(LONGEST_TIME))));
+        .orElseThrow(() ->
+            invalid(
+                Text.of(
+                    "declared.wrong-time",
+                    path,
+                    DurationText.write(shortest),
+                    DurationText.write(LONGEST_TIME))));
   }
 
   RunbookException wrongValue() {

@@ -55,11 +55,10 @@ final class DeclaredValues {
     }
     return field
         .preset()
-        .map(
-            text ->
-                YamlReader.read(new SourceText(field.name(), text), new Problems())
-                    .map(YamlNode::toJson)
-                    .orElse(text));
+        .map(text ->
+            YamlReader.read(new SourceText(field.name(), text), new Problems())
+                .map(YamlNode::toJson)
+                .orElse(text));
   }
 
   static Optional<Object> typedPreset(String path, Input field) {
@@ -102,12 +101,11 @@ final class DeclaredValues {
                       .toList());
           case ValueType.Mapping map when json instanceof Map<?, ?> entries -> {
             SortedMap<String, Object> values = new TreeMap<>();
-            entries.forEach(
-                (key, item) -> {
-                  if (isKept(item, map.of())) {
-                    values.put(String.valueOf(key), value(path + "[]", field, map.of(), item));
-                  }
-                });
+            entries.forEach((key, item) -> {
+              if (isKept(item, map.of())) {
+                values.put(String.valueOf(key), value(path + "[]", field, map.of(), item));
+              }
+            });
             yield Optional.of(values);
           }
           case ValueType.Listing _, ValueType.Mapping _ -> Optional.empty();

@@ -19,10 +19,9 @@ public final class UndoLinks {
             undo.name(),
             undo.inputs().stream()
                 .map(Input::name)
-                .filter(
-                    name ->
-                        find(change.inputs(), name).isPresent()
-                            && find(change.outputs(), name).isEmpty())
+                .filter(name ->
+                    find(change.inputs(), name).isPresent()
+                        && find(change.outputs(), name).isEmpty())
                 .toArray(String[]::new));
     for (Input wanted : undo.inputs()) {
       String name = wanted.name();

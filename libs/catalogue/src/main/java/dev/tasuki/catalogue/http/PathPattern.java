@@ -51,11 +51,10 @@ public record PathPattern(String text) {
    */
   public List<String> filled(Map<String, String> values) {
     return segments().stream()
-        .map(
-            segment ->
-                PLACEHOLDER
-                    .matcher(segment)
-                    .replaceAll(found -> Matcher.quoteReplacement(value(found.group(1), values))))
+        .map(segment ->
+            PLACEHOLDER
+                .matcher(segment)
+                .replaceAll(found -> Matcher.quoteReplacement(value(found.group(1), values))))
         .toList();
   }
 

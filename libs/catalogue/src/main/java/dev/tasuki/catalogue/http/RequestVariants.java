@@ -19,11 +19,10 @@ sealed interface RequestVariants extends VariantSource {
     @Override
     public List<Variant> listed() {
       return requests.stream()
-          .map(
-              request ->
-                  variantOf(request)
-                      .holding("query", fields(request.query(), true))
-                      .holding("headers", fields(request.headers(), true)))
+          .map(request ->
+              variantOf(request)
+                  .holding("query", fields(request.query(), true))
+                  .holding("headers", fields(request.headers(), true)))
           .toList();
     }
 
@@ -108,23 +107,22 @@ sealed interface RequestVariants extends VariantSource {
 
   private static List<ContractSchema.Input> fields(List<String> names, boolean optional) {
     return names.stream()
-        .map(
-            name ->
-                new ContractSchema.Input(
-                    name,
-                    new ValueType.Text(),
-                    "A value of the request.",
-                    "VALUE",
-                    Optional.empty(),
-                    Optional.of("1000"),
-                    Optional.empty(),
-                    Optional.empty(),
-                    optional,
-                    false,
-                    false,
-                    false,
-                    List.of(),
-                    List.of()))
+        .map(name ->
+            new ContractSchema.Input(
+                name,
+                new ValueType.Text(),
+                "A value of the request.",
+                "VALUE",
+                Optional.empty(),
+                Optional.of("1000"),
+                Optional.empty(),
+                Optional.empty(),
+                optional,
+                false,
+                false,
+                false,
+                List.of(),
+                List.of()))
         .toList();
   }
 }

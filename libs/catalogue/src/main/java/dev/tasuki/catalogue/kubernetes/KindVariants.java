@@ -26,13 +26,12 @@ final class KindVariants {
   /** One for each built-in kind. The answer is its flat record, or else the whole object. */
   static List<Variant> variants(String verb, boolean many) {
     return builtIn()
-        .map(
-            row ->
-                read(row, verb)
-                    .answers(
-                        Kind.of(row.kind())
-                            .map(flat -> answer(flat, many))
-                            .orElseGet(() -> whole(many))))
+        .map(row ->
+            read(row, verb)
+                .answers(
+                    Kind.of(row.kind())
+                        .map(flat -> answer(flat, many))
+                        .orElseGet(() -> whole(many))))
         .toList();
   }
 
@@ -119,11 +118,10 @@ final class KindVariants {
   /** One for each kind of the reviewed table. */
   static List<Variant> changes(String action) {
     return ReviewedKinds.all().stream()
-        .map(
-            row ->
-                Variant.when(KIND, row.kind())
-                    .risk(row.risk(action))
-                    .permissions(rule(row.group(), row.resource(), verbs(action))))
+        .map(row ->
+            Variant.when(KIND, row.kind())
+                .risk(row.risk(action))
+                .permissions(rule(row.group(), row.resource(), verbs(action))))
         .toList();
   }
 

@@ -115,20 +115,17 @@ public record ClusterRoles(List<Permission.Rbac> read, List<Permission.Rbac> cha
 
   private static List<Permission.Rbac> merged(Stream<Wanted> all) {
     SortedMap<String, SortedMap<String, SortedSet<String>>> verbs = new TreeMap<>();
-    all.forEach(
-        wanted ->
-            verbs
-                .computeIfAbsent(wanted.group(), _ -> new TreeMap<>())
-                .computeIfAbsent(wanted.resource(), _ -> new TreeSet<>())
-                .add(wanted.verb()));
+    all.forEach(wanted ->
+        verbs
+            .computeIfAbsent(wanted.group(), _ -> new TreeMap<>())
+            .computeIfAbsent(wanted.resource(), _ -> new TreeSet<>())
+            .add(wanted.verb()));
     return verbs.entrySet().stream()
-        .flatMap(
-            group ->
-                group.getValue().entrySet().stream()
-                    .map(
-                        rule ->
-                            new Permission.Rbac(
-                                group.getKey(), rule.getKey(), List.copyOf(rule.getValue()))))
+        .flatMap(group ->
+            group.getValue().entrySet().stream()
+                .map(rule ->
+                    new Permission.Rbac(
+                        group.getKey(), rule.getKey(), List.copyOf(rule.getValue()))))
         .toList();
   }
 

@@ -53,9 +53,8 @@ public record DeclaredOutput(Type type, boolean optional) {
   /** Leaves out invalid declarations, which {@link ScriptRules} reports. */
   static SortedMap<String, DeclaredOutput> allOf(Map<?, ?> written) {
     SortedMap<String, DeclaredOutput> all = new TreeMap<>();
-    written.forEach(
-        (name, type) ->
-            parse(String.valueOf(type)).ifPresent(output -> all.put(name.toString(), output)));
+    written.forEach((name, type) ->
+        parse(String.valueOf(type)).ifPresent(output -> all.put(name.toString(), output)));
     return all;
   }
 

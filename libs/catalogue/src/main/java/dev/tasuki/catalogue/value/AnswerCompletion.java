@@ -109,9 +109,8 @@ public final class AnswerCompletion {
       case ValueType.Listing list when given instanceof List<?> items -> items(path, list, items);
       case ValueType.Mapping map when given instanceof Map<?, ?> entries -> {
         SortedMap<String, Object> values = new TreeMap<>();
-        entries.forEach(
-            (key, item) ->
-                values.put(String.valueOf(key), entry(path + "." + key, map.of(), item)));
+        entries.forEach((key, item) ->
+            values.put(String.valueOf(key), entry(path + "." + key, map.of(), item)));
         yield Collections.unmodifiableSortedMap(values);
       }
       case ValueType.Structure structure when given instanceof Map<?, ?> entries ->

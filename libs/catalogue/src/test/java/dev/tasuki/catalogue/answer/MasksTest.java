@@ -69,18 +69,18 @@ class MasksTest {
       quoteCharacter = '`',
       textBlock =
           """
-  password=hunter2 and more|password=*** and more
-  {"client_secret": "a b", "x": 1}|{"client_secret": "***", "x": 1}
-  --token=abc --verbose|--token=*** --verbose
-  Authorization: Bearer abcdefgh.ijk|Authorization: Bearer ***
-  sent Basic c2hvcDpodW50ZXIy twice|sent Basic *** twice
-  postgres://shop:hunter2@db:5432/shop|postgres://shop:***@db:5432/shop
-  mysql -pswordfish -h db; ls|mysql -p*** -h db; ls
-  to=%2Fcb%3Ftoken%3Dabc%26page%3D2|to=%2Fcb%3Ftoken%3D***%26page%3D2
-  "prod/db-password": swordfish was refused|"prod/db-password": *** was refused
-  volume password: swordfish was refused|volume password: *** was refused
-  found AKIAIOSFODNN7EXAMPLE here|found *** here
-  """)
+          password=hunter2 and more|password=*** and more
+          {"client_secret": "a b", "x": 1}|{"client_secret": "***", "x": 1}
+          --token=abc --verbose|--token=*** --verbose
+          Authorization: Bearer abcdefgh.ijk|Authorization: Bearer ***
+          sent Basic c2hvcDpodW50ZXIy twice|sent Basic *** twice
+          postgres://shop:hunter2@db:5432/shop|postgres://shop:***@db:5432/shop
+          mysql -pswordfish -h db; ls|mysql -p*** -h db; ls
+          to=%2Fcb%3Ftoken%3Dabc%26page%3D2|to=%2Fcb%3Ftoken%3D***%26page%3D2
+          "prod/db-password": swordfish was refused|"prod/db-password": *** was refused
+          volume password: swordfish was refused|volume password: *** was refused
+          found AKIAIOSFODNN7EXAMPLE here|found *** here
+          """)
   void whatStandsBesideASecretStays(String text, String masked) {
     assertThat(Masks.over(text)).isEqualTo(masked);
   }
@@ -147,8 +147,9 @@ class MasksTest {
     JsonNode object =
         Json.read(
             """
-   {"spec":{"command":["redis-cli"],"args":["-a","hunter1"],"httpGet":{"path":"/?token=hunter2","httpHeaders":[{"name":"Authorization","value":"hunter3"}]}},
-    "data":{"app.conf":"host=db\\npassword=hunter4\\n","nextPageToken":"page-2"}}""",
+            {"spec":{"command":["redis-cli"],"args":["-a","hunter1"],"httpGet":{"path":"/?token=hunter2","httpHeaders":[{"name":"Authorization","value":"hunter3"}]}},
+             "data":{"app.conf":"host=db\\npassword=hunter4\\n","nextPageToken":"page-2"}}\
+            """,
             JsonNode.class);
     assertThat(CredentialMasking.in(object).toString())
         .doesNotContain("hunter")

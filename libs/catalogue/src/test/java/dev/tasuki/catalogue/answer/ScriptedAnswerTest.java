@@ -144,23 +144,21 @@ final class ScriptedAnswerTest {
 
   @Test
   void everyMaskedFieldIsOneThatItsActionHas() {
-    ScriptedFields.MASKED.forEach(
-        (action, masked) ->
-            assertThat(
-                    paths(
-                        "",
-                        ContractSchema.of(StandardCatalogue.get().find(action).orElseThrow())
-                            .outputs()))
-                .as(action)
-                .containsAll(masked.paths()));
+    ScriptedFields.MASKED.forEach((action, masked) ->
+        assertThat(
+                paths(
+                    "",
+                    ContractSchema.of(StandardCatalogue.get().find(action).orElseThrow())
+                        .outputs()))
+            .as(action)
+            .containsAll(masked.paths()));
   }
 
   private static Stream<String> paths(String within, List<ContractSchema.Output> fields) {
     return fields.stream()
-        .flatMap(
-            field ->
-                Stream.concat(
-                    Stream.of(within + field.name()),
-                    paths(within + field.name() + ".", field.fields())));
+        .flatMap(field ->
+            Stream.concat(
+                Stream.of(within + field.name()),
+                paths(within + field.name() + ".", field.fields())));
   }
 }

@@ -200,15 +200,13 @@ public final class IntegrationsReader {
     MAPPED.forEach(key -> in.yaml().text(key).ifPresent(text -> mapping.put(key, text)));
     in.yaml()
         .mapping("labels")
-        .ifPresent(
-            labels ->
-                labels
-                    .unread()
-                    .forEach(
-                        label ->
-                            labels
-                                .text(label.name())
-                                .ifPresent(text -> mapping.put("labels." + label.name(), text))));
+        .ifPresent(labels ->
+            labels
+                .unread()
+                .forEach(label ->
+                    labels
+                        .text(label.name())
+                        .ifPresent(text -> mapping.put("labels." + label.name(), text))));
     return mapping;
   }
 

@@ -71,10 +71,9 @@ public final class FixSettingsReader {
     SortedMap<String, Scalar> values = new TreeMap<>();
     in.yaml()
         .unread()
-        .forEach(
-            entry ->
-                in.required(entry.name(), FixSettingsReader::template)
-                    .ifPresent(value -> values.put(entry.name(), value)));
+        .forEach(entry ->
+            in.required(entry.name(), FixSettingsReader::template)
+                .ifPresent(value -> values.put(entry.name(), value)));
     return values;
   }
 

@@ -65,10 +65,8 @@ public final class IncidentsReader {
       Binder root, People people, SortedSet<String> drillTargets) {
     IncidentRules shipped =
         Optional.ofNullable(people.duty().get(ON_CALL_SCHEDULE))
-            .map(
-                schedule ->
-                    IncidentRules.calling(
-                        List.of(schedule.group()), List.of(schedule.backupGroup())))
+            .map(schedule ->
+                IncidentRules.calling(List.of(schedule.group()), List.of(schedule.backupGroup())))
             .orElse(IncidentRules.DEFAULT);
     SortedMap<IncidentSeverity, SeverityRule> rows =
         root.section("severities", in -> severities(in, shipped));
@@ -82,10 +80,8 @@ public final class IncidentsReader {
                     rows,
                     reporting(in, shipped.reporting()),
                     in.value("csirt", ValueForms.declared(Kind.GROUP))
-                        .or(
-                            () ->
-                                Optional.ofNullable(people.groups().get("@csirt"))
-                                    .map(Group::name)),
+                        .or(() ->
+                            Optional.ofNullable(people.groups().get("@csirt")).map(Group::name)),
                     duration(in, "silent-commander").orElse(shipped.silentCommander()),
                     duration(in, "longest-command").orElse(shipped.longestCommand())),
                 drillTargets,

@@ -27,16 +27,15 @@ public final class InternalErrors {
   public static void exitOnUncaught(PrintStream err) {
     PrintWriter writer = new PrintWriter(err, true, StandardCharsets.UTF_8);
     Thread.currentThread()
-        .setUncaughtExceptionHandler(
-            (_, failure) -> {
-              int code = EXIT_CODE;
-              try {
-                code = report(failure, System.getenv(), writer);
-              } finally {
-                // If classes are missing, the report itself may fail.
-                System.exit(code);
-              }
-            });
+        .setUncaughtExceptionHandler((_, failure) -> {
+          int code = EXIT_CODE;
+          try {
+            code = report(failure, System.getenv(), writer);
+          } finally {
+            // If classes are missing, the report itself may fail.
+            System.exit(code);
+          }
+        });
   }
 
   /**

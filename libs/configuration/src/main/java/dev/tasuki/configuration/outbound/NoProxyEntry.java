@@ -64,11 +64,10 @@ public sealed interface NoProxyEntry {
     int port = withPort.matches() ? Integer.parseInt(withPort.group(2)) : ANY_PORT;
     return Hosts.literal(host)
         .<NoProxyEntry>map(address -> new Network(address, width(address), port))
-        .or(
-            () ->
-                Optional.of(host.replaceFirst("^\\*?\\.", ""))
-                    .filter(name -> name.matches("[-\\w]+(\\.[-\\w]+)*"))
-                    .map(name -> new Domain(name, port)));
+        .or(() ->
+            Optional.of(host.replaceFirst("^\\*?\\.", ""))
+                .filter(name -> name.matches("[-\\w]+(\\.[-\\w]+)*"))
+                .map(name -> new Domain(name, port)));
   }
 
   private static int width(InetAddress address) {

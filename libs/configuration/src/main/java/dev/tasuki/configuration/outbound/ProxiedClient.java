@@ -43,9 +43,8 @@ final class ProxiedClient extends ForwardingClient {
     return route
         .proxyFor(request.uri())
         .flatMap(_ -> route.proxyAuthorization())
-        .map(
-            login ->
-                HttpRequest.newBuilder(request, (_, _) -> true).setHeader(LOGIN, login).build())
+        .map(login ->
+            HttpRequest.newBuilder(request, (_, _) -> true).setHeader(LOGIN, login).build())
         .orElse(request);
   }
 
@@ -68,12 +67,11 @@ final class ProxiedClient extends ForwardingClient {
       HttpRequest request, BodyHandler<T> body, @Nullable PushPromiseHandler<T> pushes) {
     return client
         .sendAsync(withLogin(request), body, pushes)
-        .thenCompose(
-            answer ->
-                route
-                    .refusalIn(request.uri(), answer.statusCode())
-                    .map(CompletableFuture::<HttpResponse<T>>failedFuture)
-                    .orElseGet(() -> CompletableFuture.completedFuture(answer)));
+        .thenCompose(answer ->
+            route
+                .refusalIn(request.uri(), answer.statusCode())
+                .map(CompletableFuture::<HttpResponse<T>>failedFuture)
+                .orElseGet(() -> CompletableFuture.completedFuture(answer)));
   }
 
   @Override

@@ -61,9 +61,8 @@ public final class OwnActions {
               continue;
             }
             in.optional(entry.name(), PluginSettings::read)
-                .ifPresent(
-                    settings ->
-                        plugins.put(entry.name(), new Written(settings, entry.key().place())));
+                .ifPresent(settings ->
+                    plugins.put(entry.name(), new Written(settings, entry.key().place())));
           }
           return new OwnActions(folder, plugins, workflows, file.yaml().keyPlace("workflows"));
         });

@@ -138,10 +138,9 @@ public final class ApiReader {
 
   private static Optional<String> privateUrl(Scalar value, Binder in) {
     return ValueForms.url(value, in)
-        .flatMap(
-            url ->
-                PrivateUrls.isPrivate(URI.create(url))
-                    ? Optional.of(url)
-                    : in.isNo(value, Text.of("noun.https-url"), Text.of("write.https")));
+        .flatMap(url ->
+            PrivateUrls.isPrivate(URI.create(url))
+                ? Optional.of(url)
+                : in.isNo(value, Text.of("noun.https-url"), Text.of("write.https")));
   }
 }

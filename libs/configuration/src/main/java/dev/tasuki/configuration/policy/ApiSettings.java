@@ -41,23 +41,22 @@ public record ApiSettings(
   /** Without the clients and tokens that the other settings lack. */
   public ApiSettings keepingOnlyClientsOf(ApiSettings other) {
     SortedMap<String, Client> kept = new TreeMap<>();
-    clients.forEach(
-        (name, it) -> {
-          Client still = other.clients.get(name);
-          if (still != null) {
-            kept.put(
+    clients.forEach((name, it) -> {
+      Client still = other.clients.get(name);
+      if (still != null) {
+        kept.put(
+            name,
+            new Client(
                 name,
-                new Client(
-                    name,
-                    it.tokens().stream().filter(still.tokens()::contains).toList(),
-                    it.oidc().filter(_ -> still.oidc().isPresent()),
-                    it.runbooks(),
-                    it.targets(),
-                    it.modes(),
-                    it.callback(),
-                    it.agent().map(agent -> agent.keepingOnlySignInOf(still.agent()))));
-          }
-        });
+                it.tokens().stream().filter(still.tokens()::contains).toList(),
+                it.oidc().filter(_ -> still.oidc().isPresent()),
+                it.runbooks(),
+                it.targets(),
+                it.modes(),
+                it.callback(),
+                it.agent().map(agent -> agent.keepingOnlySignInOf(still.agent()))));
+      }
+    });
     return new ApiSettings(session, issuers, kept);
   }
 

@@ -44,10 +44,8 @@ public final class BoardShifts {
       PagerShifts read =
           board
               .pager(source.id())
-              .orElseGet(
-                  () ->
-                      new PagerShifts(
-                          source.id(), List.of(), Optional.of(Text.of("on-call.not-yet"))));
+              .orElseGet(() ->
+                  new PagerShifts(source.id(), List.of(), Optional.of(Text.of("on-call.not-yet"))));
       read.failure()
           .ifPresent(
               _ -> unread.add(Text.of("on-call.pager-unread", source.id(), read.failureText())));
@@ -62,10 +60,8 @@ public final class BoardShifts {
     List<Shift> takeovers =
         board.takeovers(schedule.name()).stream()
             .filter(shift -> people.members().containsKey(shift.who()))
-            .filter(
-                shift ->
-                    schedule.pagerDuty().isPresent()
-                        || schedule.mayTake(shift.who(), people.groups()))
+            .filter(shift ->
+                schedule.pagerDuty().isPresent() || schedule.mayTake(shift.who(), people.groups()))
             .toList();
     return new OutsideShifts(takeovers, paged, strangers, unread);
   }
@@ -74,12 +70,8 @@ public final class BoardShifts {
   public static Optional<String> memberOf(PagerShifts.Entry entry, People people) {
     List<String> names =
         people.members().values().stream()
-            .filter(
-                one ->
-                    one.contact()
-                        .mail()
-                        .map(PagerShifts::digestOf)
-                        .equals(Optional.of(entry.mail())))
+            .filter(one ->
+                one.contact().mail().map(PagerShifts::digestOf).equals(Optional.of(entry.mail())))
             .map(Member::name)
             .toList();
     return names.stream().filter(_ -> names.size() == 1).findFirst();

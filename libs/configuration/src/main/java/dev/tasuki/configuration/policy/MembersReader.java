@@ -56,11 +56,10 @@ public final class MembersReader {
             Text.of("noun.on-call-schedule"),
             name -> Text.of("subject.on-call-schedule", name),
             (name, schedule) -> OnCallScheduleReader.schedule(name, schedule, zone))
-        .forEach(
-            (name, read) -> {
-              schedules.put(name, read.schedule());
-              read.groups().forEach(group -> groups.put(group.name(), group));
-            });
+        .forEach((name, read) -> {
+          schedules.put(name, read.schedule());
+          read.groups().forEach(group -> groups.put(group.name(), group));
+        });
     return new People(
         members, groups, in.entries("roles", role -> reader.role(role, groups)), schedules);
   }

@@ -224,13 +224,12 @@ public record OnCallSchedule(
         .datesUntil(today.plusWeeks(4))
         .filter(this::isGap)
         .findFirst()
-        .map(
-            day ->
-                Problem.warning(
-                        RunbookError.CONFIGURATION_INVALID,
-                        place,
-                        Text.of("on-call.gap-ahead", group(), day))
-                    .withHint(Text.of("on-call.gap.hint")));
+        .map(day ->
+            Problem.warning(
+                    RunbookError.CONFIGURATION_INVALID,
+                    place,
+                    Text.of("on-call.gap-ahead", group(), day))
+                .withHint(Text.of("on-call.gap.hint")));
   }
 
   boolean isGap(LocalDate day) {

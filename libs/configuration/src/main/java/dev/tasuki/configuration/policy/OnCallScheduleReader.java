@@ -116,17 +116,13 @@ public final class OnCallScheduleReader {
   /** Refuses a schedule in PagerDuty that not exactly one system can read. */
   public static void checkSystems(People people, NamedSystems systems, Binder file) {
     people.duty().values().stream()
-        .filter(
-            one ->
-                one.pagerDuty()
-                    .filter(source -> source.candidates(systems).size() != 1)
-                    .isPresent())
-        .forEach(
-            one ->
-                file.refuse(
-                    "people",
-                    Text.of("pagerduty.no-single-system", one.name()),
-                    Text.of("pagerduty.no-single-system.hint")));
+        .filter(one ->
+            one.pagerDuty().filter(source -> source.candidates(systems).size() != 1).isPresent())
+        .forEach(one ->
+            file.refuse(
+                "people",
+                Text.of("pagerduty.no-single-system", one.name()),
+                Text.of("pagerduty.no-single-system.hint")));
   }
 
   private static Rotation rotation(Binder in, String leader) {
@@ -156,12 +152,9 @@ public final class OnCallScheduleReader {
     in.refuseEmpty("days", Text.of("term.no-day"), Text.of("write.at-least-one", "[mon]"));
     days.stream()
         .filter(day -> !shifts.contains(day))
-        .forEach(
-            day ->
-                in.refuse(
-                    "days",
-                    Text.of("term.no-shift", Freeze.word(day)),
-                    Text.of("term.no-shift.hint")));
+        .forEach(day ->
+            in.refuse(
+                "days", Text.of("term.no-shift", Freeze.word(day)), Text.of("term.no-shift.hint")));
     boolean second = in.yaml().bool("second").orElse(false);
     Optional<LocalDate> end = in.value("until", ValueForms.DATE);
     Optional<LocalDate> begin =
@@ -238,13 +231,12 @@ public final class OnCallScheduleReader {
         .filter(earlier -> !earlier.until().isAfter(term.from()))
         .filter(earlier -> tooSoon(earlier, term))
         .findFirst()
-        .ifPresent(
-            earlier ->
-                warn(
-                    in,
-                    later.place(),
-                    Text.of("term.twice", term.who(), earlier.from(), term.from()),
-                    Text.of("term.twice.hint")));
+        .ifPresent(earlier ->
+            warn(
+                in,
+                later.place(),
+                Text.of("term.twice", term.who(), earlier.from(), term.from()),
+                Text.of("term.twice.hint")));
   }
 
   /** In weekly turns it is usual to be the secondary in the week before or after one's own. */

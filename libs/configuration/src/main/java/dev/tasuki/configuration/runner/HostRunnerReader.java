@@ -122,13 +122,12 @@ final class HostRunnerReader {
     SortedMap<String, String> own = tags(group, "tags");
     for (String name : group.texts("names")) {
       SortedMap<String, String> all = tags.computeIfAbsent(name, _ -> new TreeMap<>());
-      own.forEach(
-          (tag, value) -> {
-            if (!all.computeIfAbsent(tag, _ -> value).equals(value)) {
-              group.refuse(
-                  "tags", Text.of("runner.tag.twice", name, tag), Text.of("runner.tag.twice.hint"));
-            }
-          });
+      own.forEach((tag, value) -> {
+        if (!all.computeIfAbsent(tag, _ -> value).equals(value)) {
+          group.refuse(
+              "tags", Text.of("runner.tag.twice", name, tag), Text.of("runner.tag.twice.hint"));
+        }
+      });
     }
     return group.requiredValues("names", form);
   }

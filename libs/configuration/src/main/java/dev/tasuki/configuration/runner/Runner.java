@@ -57,10 +57,9 @@ public record Runner(
   public boolean needsAccount() {
     return usesInstances()
         || secrets.values().stream()
-            .anyMatch(
-                secret ->
-                    secret instanceof RunnerSecret.InSecretsManager
-                        || secret instanceof RunnerSecret.InParameterStore);
+            .anyMatch(secret ->
+                secret instanceof RunnerSecret.InSecretsManager
+                    || secret instanceof RunnerSecret.InParameterStore);
   }
 
   /** Whether it reaches or finds its hosts through the AWS account of a step. */

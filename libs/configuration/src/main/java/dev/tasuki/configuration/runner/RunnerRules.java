@@ -153,11 +153,10 @@ public record RunnerRules(Runner runner) {
     List<RunnerWorkload> fitting =
         declared.stream()
             .filter(one -> namespace.isEmpty() || namespace.get().equals(one.namespace()))
-            .filter(
-                one ->
-                    name.isEmpty()
-                        || name.get().equals(one.name())
-                        || name.get().equalsIgnoreCase(one.reference()))
+            .filter(one ->
+                name.isEmpty()
+                    || name.get().equals(one.name())
+                    || name.get().equalsIgnoreCase(one.reference()))
             .toList();
     if (fitting.isEmpty()) {
       throw unlisted(

@@ -86,14 +86,13 @@ public final class RunnersReader {
 
   private static Optional<RunnerPlace> place(Binder in) {
     return in.exactlyOne(PLACES)
-        .flatMap(
-            key ->
-                switch (key) {
-                  case "job" -> in.optional(key, ClusterRunnerReader::job);
-                  case "pod" -> in.optional(key, ClusterRunnerReader::pod);
-                  case "ssm" -> in.optional(key, HostRunnerReader::ssm);
-                  default -> in.optional(key, HostRunnerReader::ssh);
-                });
+        .flatMap(key ->
+            switch (key) {
+              case "job" -> in.optional(key, ClusterRunnerReader::job);
+              case "pod" -> in.optional(key, ClusterRunnerReader::pod);
+              case "ssm" -> in.optional(key, HostRunnerReader::ssm);
+              default -> in.optional(key, HostRunnerReader::ssh);
+            });
   }
 
   private SortedMap<String, RunnerIdentity> identities(

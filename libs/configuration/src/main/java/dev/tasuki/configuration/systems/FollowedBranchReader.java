@@ -60,16 +60,15 @@ final class FollowedBranchReader {
     }
     List<String> mayReplace =
         in.values("may-replace", ValueForms.like(Binder.KEBAB_CASE, "node-replace"));
-    return repository.map(
-        declared ->
-            new FollowedBranch(
-                declared,
-                branch,
-                folders.isEmpty() && bundle.isEmpty() ? List.of("runbooks") : folders,
-                bundle,
-                token,
-                every,
-                mayReplace));
+    return repository.map(declared ->
+        new FollowedBranch(
+            declared,
+            branch,
+            folders.isEmpty() && bundle.isEmpty() ? List.of("runbooks") : folders,
+            bundle,
+            token,
+            every,
+            mayReplace));
   }
 
   private static String plain(String path) {

@@ -115,12 +115,11 @@ public final class RequestsReader {
     request.probe().stream()
         .flatMap(probe -> probe.placeholders().stream())
         .filter(name -> !request.path().placeholders().contains(name))
-        .forEach(
-            name ->
-                in.refuse(
-                    "probe",
-                    Text.of("request.placeholder-unknown", name),
-                    Text.of("request.placeholder-unknown.hint")));
+        .forEach(name ->
+            in.refuse(
+                "probe",
+                Text.of("request.placeholder-unknown", name),
+                Text.of("request.placeholder-unknown.hint")));
   }
 
   private static void checkDeclaredRead(DeclaredRequest request, Binder in) {
@@ -144,12 +143,11 @@ public final class RequestsReader {
                 (value, _) ->
                     DurationText.parse(value.text())
                         .filter(given -> given.compareTo(SHORTEST_WINDOW) >= 0)
-                        .or(
-                            () ->
-                                in.isNo(
-                                    value,
-                                    Text.of("noun.system.value"),
-                                    Text.of("request.window.hint"))))
+                        .or(() ->
+                            in.isNo(
+                                value,
+                                Text.of("noun.system.value"),
+                                Text.of("request.window.hint"))))
             .orElse(SHORTEST_WINDOW);
     if (in.has("idempotency-window")) {
       in.yaml().require("idempotency-header");
@@ -160,12 +158,11 @@ public final class RequestsReader {
 
   static Optional<PathPattern> path(Scalar value, Binder in) {
     return PathPattern.parse(value.text())
-        .or(
-            () ->
-                in.isNo(
-                    value,
-                    Text.of("noun.request.path"),
-                    Text.of("request.path.hint", "/flags/{flag}")));
+        .or(() ->
+            in.isNo(
+                value,
+                Text.of("noun.request.path"),
+                Text.of("request.path.hint", "/flags/{flag}")));
   }
 
   /** Reads a header name, and rejects headers that affect how the request is routed or framed. */

@@ -47,12 +47,11 @@ public final class Environments {
     switch (node) {
       case Mapping map ->
           map.entries()
-              .forEach(
-                  entry ->
-                      learn(
-                          entry.value(),
-                          entry.name().equals(LISTS),
-                          inFreeze || entry.name().equals(FREEZES)));
+              .forEach(entry ->
+                  learn(
+                      entry.value(),
+                      entry.name().equals(LISTS),
+                      inFreeze || entry.name().equals(FREEZES)));
       case Listing list -> list.items().forEach(item -> learn(item, inList, inFreeze));
       case Scalar scalar when inList -> {
         (inFreeze ? frozen : named).add(scalar);

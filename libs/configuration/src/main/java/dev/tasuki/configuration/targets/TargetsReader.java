@@ -110,10 +110,9 @@ public final class TargetsReader {
         in.value("eks-name", ValueForms.EKS_NAME).or(() -> AccessReader.eksName(access.login()));
     Optional<String> arn =
         Optional.ofNullable(accounts.get(account))
-            .flatMap(
-                found ->
-                    eksName.map(
-                        eks -> "arn:aws:eks:%s:%s:cluster/%s".formatted(region, found.id(), eks)));
+            .flatMap(found ->
+                eksName.map(
+                    eks -> "arn:aws:eks:%s:%s:cluster/%s".formatted(region, found.id(), eks)));
     return new ClusterSettings(
         name,
         environment,

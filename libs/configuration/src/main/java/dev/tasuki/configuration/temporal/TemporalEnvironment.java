@@ -78,12 +78,11 @@ final class TemporalEnvironment {
                     name -> name.startsWith("TEMPORAL_TLS_") && value(variables, name).isPresent());
     return value(variables, "TEMPORAL_TLS")
         .flatMap(TemporalEnvironment::bool)
-        .or(
-            () ->
-                profile
-                    .flatMap(found -> found.text(List.of(TLS, "disabled")))
-                    .flatMap(TemporalEnvironment::bool)
-                    .map(disabled -> !disabled))
+        .or(() ->
+            profile
+                .flatMap(found -> found.text(List.of(TLS, "disabled")))
+                .flatMap(TemporalEnvironment::bool)
+                .map(disabled -> !disabled))
         .or(() -> Optional.of(true).filter(_ -> named));
   }
 
@@ -106,13 +105,11 @@ final class TemporalEnvironment {
   /** An empty variable takes a header of the profile away. */
   SortedMap<String, ValueSource> headers() {
     SortedMap<String, ValueSource> headers = new TreeMap<>();
-    profile.ifPresent(
-        found -> {
-          for (String name : found.keysOf("grpc_meta")) {
-            source(found, List.of("grpc_meta", name))
-                .ifPresent(at -> headers.put(header(name), at));
-          }
-        });
+    profile.ifPresent(found -> {
+      for (String name : found.keysOf("grpc_meta")) {
+        source(found, List.of("grpc_meta", name)).ifPresent(at -> headers.put(header(name), at));
+      }
+    });
     for (String variable : variables.keySet()) {
       if (variable.startsWith(HEADER)) {
         String name = header(variable.substring(HEADER.length()));

@@ -169,12 +169,11 @@ public final class TemporalReader {
     Optional<String> serverName = own.serverName().or(() -> usual.text("tls", "server_name"));
     serverName
         .filter(name -> !HOST.matcher(name).matches())
-        .ifPresent(
-            name ->
-                in.refuse(
-                    place,
-                    Text.of("temporal.wrong-server-name", name),
-                    Text.of("temporal.wrong-server-name.hint")));
+        .ifPresent(name ->
+            in.refuse(
+                place,
+                Text.of("temporal.wrong-server-name", name),
+                Text.of("temporal.wrong-server-name.hint")));
     return Optional.of(
         new Tls(
             own.authority().or(usual::authority),

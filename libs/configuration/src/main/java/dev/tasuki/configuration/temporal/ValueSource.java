@@ -82,10 +82,9 @@ public sealed interface ValueSource {
       try {
         return TemporalProfile.read(file, profile)
             .flatMap(found -> found.text(keys))
-            .orElseThrow(
-                () ->
-                    new RunbookException(
-                        RunbookError.SECRET_UNRESOLVED, Text.of("temporal.value-gone", where())));
+            .orElseThrow(() ->
+                new RunbookException(
+                    RunbookError.SECRET_UNRESOLVED, Text.of("temporal.value-gone", where())));
       } catch (IOException e) {
         throw unreadable(this, e);
       }

@@ -91,10 +91,9 @@ public final class WorkflowsReader {
         temporal.access(),
         wholeResult,
         in.value("temporal-ui", ValueForms::baseUrl)
-            .or(
-                () ->
-                    Optional.of(ownWebUi)
-                        .filter(link -> isOwnServer(temporal) && own.mayHaveWebUiAt(link))),
+            .or(() ->
+                Optional.of(ownWebUi)
+                    .filter(link -> isOwnServer(temporal) && own.mayHaveWebUiAt(link))),
         targets(in));
   }
 

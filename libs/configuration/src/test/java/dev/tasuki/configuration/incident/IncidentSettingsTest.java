@@ -118,11 +118,11 @@ class IncidentSettingsTest {
         good(
             ROTA
                 + """
-            clusters: { a: { owner: "@duty:incident" } }
-            policy:
-              gates: [{ approvers: ["@duty:incident:backup"] }]
-              may: [{ verbs: [execute], who: ["@duty:incident"] }]
-            """);
+                clusters: { a: { owner: "@duty:incident" } }
+                policy:
+                  gates: [{ approvers: ["@duty:incident:backup"] }]
+                  may: [{ verbs: [execute], who: ["@duty:incident"] }]
+                """);
     SeverityRule worst = read.incidents().rules().of(IncidentSeverity.SEV1);
     assertThat(worst.call()).containsExactly("@duty:incident", "@owner");
     assertThat(worst.then()).containsExactly("@duty:incident:backup");
@@ -135,14 +135,14 @@ class IncidentSettingsTest {
             told(
                 PEOPLE
                     + """
-              duty:
-                incident:
-                  leader: aiko
-                  days: [mon, tue]
-                  terms:
-                    - { who: ben, days: [mon], from: 2026-04-01 }
-                    - { who: ben, days: [mon], from: 2026-10-20 }
-            """))
+                      duty:
+                        incident:
+                          leader: aiko
+                          days: [mon, tue]
+                          terms:
+                            - { who: ben, days: [mon], from: 2026-04-01 }
+                            - { who: ben, days: [mon], from: 2026-10-20 }
+                    """))
         .containsExactlyInAnyOrder(
             "nobody is ever primary on call on \"tue\"",
             "nobody is primary on call on \"mon\" from 2026-10-05 to 2026-10-19",
@@ -155,14 +155,14 @@ class IncidentSettingsTest {
             told(
                 PEOPLE
                     + """
-              duty:
-                incident:
-                  leader: aiko
-                  terms:
-                    - { who: aiko, days: [sun], from: 2026-04-01, until: 2026-04-01 }
-                    - { who: ben, days: [mon], from: +999999999-12-31 }
-                  swaps: [{ day: 2026-05-01, who: ben }, { day: 2026-05-01, who: chie }]
-            """))
+                      duty:
+                        incident:
+                          leader: aiko
+                          terms:
+                            - { who: aiko, days: [sun], from: 2026-04-01, until: 2026-04-01 }
+                            - { who: ben, days: [mon], from: +999999999-12-31 }
+                          swaps: [{ day: 2026-05-01, who: ben }, { day: 2026-05-01, who: chie }]
+                    """))
         .containsExactlyInAnyOrder(
             "aiko leads the on-call schedule, and also has a term in it",
             "no shift of the on-call schedule begins on \"sun\"",
@@ -208,12 +208,12 @@ class IncidentSettingsTest {
     IncidentRules rules =
         good(PEOPLE
                 + """
-            incidents:
-              reporting:
-                pci-dss: never
-                appi-final: { within: 60d, owner: "@csirt" }
-                nis2: { trigger: essential-service, recipient: BSI, within: 24h }
-            """)
+                incidents:
+                  reporting:
+                    pci-dss: never
+                    appi-final: { within: 60d, owner: "@csirt" }
+                    nis2: { trigger: essential-service, recipient: BSI, within: 24h }
+                """)
             .incidents()
             .rules();
     assertThat(rules.triggers())
@@ -255,11 +255,11 @@ class IncidentSettingsTest {
     assertThat(
             told(
                 """
-            incidents:
-              reporting:
-                gdpr: { zone: Europe/Berlin }
-                own: { trigger: x, recipient: y, within: 3d, day-one: next }
-            """))
+                incidents:
+                  reporting:
+                    gdpr: { zone: Europe/Berlin }
+                    own: { trigger: x, recipient: y, within: 3d, day-one: next }
+                """))
         .containsExactlyInAnyOrder(
             "calendar days need a period in days",
             "the regulatory notification own has no \"zone\"");
@@ -304,10 +304,10 @@ class IncidentSettingsTest {
     assertThat(
             told(
                 """
-            severities:
-              sev1: { call: [], by: [fax], raise-after: 1h, news-every: 1s }
-            incidents: { reporting: { own: { trigger: x, within: 1d } } }
-            """))
+                severities:
+                  sev1: { call: [], by: [fax], raise-after: 1h, news-every: 1s }
+                incidents: { reporting: { own: { trigger: x, within: 1d } } }
+                """))
         .containsExactlyInAnyOrder(
             "nobody is paged",
             "\"fax\" is no paging method",
@@ -328,9 +328,9 @@ class IncidentSettingsTest {
     assertThat(
             told(
                 """
-        accounts: { a: { id: "111111111111", regions: [eu-west-1], environment: test, drills: true } }
-        clusters: { b: { account: a } }
-        """))
+                accounts: { a: { id: "111111111111", regions: [eu-west-1], environment: test, drills: true } }
+                clusters: { b: { account: a } }
+                """))
         .containsExactly("a is marked for drills, and its cluster b is not");
   }
 }

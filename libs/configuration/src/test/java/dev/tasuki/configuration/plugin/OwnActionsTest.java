@@ -142,28 +142,28 @@ final class OwnActionsTest {
       delimiter = '|',
       textBlock =
           """
-      "format": 2, "risk": "unheard-of" | Upgrade Tasuki
-      "format": null | format is missing
-      "name": "kubernetes.get" | belongs to a shipped action
-      "name": "tasuki.announce" | reserved
-      "name": "good.set/probe" | not a valid name
-      "name": "flags.\\u001b[2J" | <U+001B>
-      "risk": "harmless" | risk must be one of read,
-      "repeat": "attach" | repeat must be one of safe, token, probe, ask
-      "repeat": "token" | tokenLifetime is missing
-      "visibleAfter": "PT-5S" | visibleAfter must be a duration
-      "timeout": "99999999999999999999h" | timeout must be a duration
-      "undo": "flags.restore" | no usable action flags.restore
-      "undo": "good.set" | no usable action good.set
-      "manual": ["echo ${params.password}"] | manual[0] may contain no other expression
-      "manual": ["Look.\\nreboot"] | manual[0] cannot be
-      "permissions": [{"system": "iam", "action": "*"}] | permissions[0].action cannot be
-      "input": {"fields": [{"name": "a", "type": "int", "max": "ten"}]} | fields[0].max cannot be
-      "input": {"fields": [{"name": "a", "type": "int", "default": "x"}]} | default must have the type int
-      "input": {"fields": [{"name": "a", "type": "int", "default": "2", "max": "1"}]} | at most 1
-      "input": {"fields": [{"name": "a", "type": "string", "pattern": "(?=a)"}]} | RE2
-      "input": {"fields": [{"name": "a", "type": "string", "pattern": "((a{999}){999}){999}"}]} | repetition
-      """)
+          "format": 2, "risk": "unheard-of" | Upgrade Tasuki
+          "format": null | format is missing
+          "name": "kubernetes.get" | belongs to a shipped action
+          "name": "tasuki.announce" | reserved
+          "name": "good.set/probe" | not a valid name
+          "name": "flags.\\u001b[2J" | <U+001B>
+          "risk": "harmless" | risk must be one of read,
+          "repeat": "attach" | repeat must be one of safe, token, probe, ask
+          "repeat": "token" | tokenLifetime is missing
+          "visibleAfter": "PT-5S" | visibleAfter must be a duration
+          "timeout": "99999999999999999999h" | timeout must be a duration
+          "undo": "flags.restore" | no usable action flags.restore
+          "undo": "good.set" | no usable action good.set
+          "manual": ["echo ${params.password}"] | manual[0] may contain no other expression
+          "manual": ["Look.\\nreboot"] | manual[0] cannot be
+          "permissions": [{"system": "iam", "action": "*"}] | permissions[0].action cannot be
+          "input": {"fields": [{"name": "a", "type": "int", "max": "ten"}]} | fields[0].max cannot be
+          "input": {"fields": [{"name": "a", "type": "int", "default": "x"}]} | default must have the type int
+          "input": {"fields": [{"name": "a", "type": "int", "default": "2", "max": "1"}]} | at most 1
+          "input": {"fields": [{"name": "a", "type": "string", "pattern": "(?=a)"}]} | RE2
+          "input": {"fields": [{"name": "a", "type": "string", "pattern": "((a{999}){999}){999}"}]} | repetition
+          """)
   void aWrongContractIsNamedWithTheCause(String member, String said) throws IOException {
     jar("flags.jar", contract("flags.set", member));
     assertOnlyTheHealthyOneIsLeft("flags.jar", said);

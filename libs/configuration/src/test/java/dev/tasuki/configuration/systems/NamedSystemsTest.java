@@ -48,26 +48,25 @@ final class NamedSystemsTest {
       delimiter = '|',
       textBlock =
           """
-      kind: promethus, url: http://a, token: env:A          | is no kind of system
-      kind: prometheus                                      | url
-      kind: prometheus, url: http://a, user: me             | token
-      kind: prometheus, url: http://me:planted@a            | not shown
-      kind: pagerduty, services: { sre: planted }           | not shown
-      kind: pagerduty, targets: [nowhere]                   | is no cluster or account
-      kind: github, token: env:A, projects: { a: shop }     | is no value for this key
-      kind: github, app-id: 1                               | private-key
-      kind: github, app-id: 1, private-key: planted         | not shown
-      kind: github, app-id: 1, private-key: env:K, token: env:A | takes no token
-      kind: jira-cloud, url: http://a, token: env:A, projects: { a: A }, priorities: { high: P1 } | "high"
-      """)
+          kind: promethus, url: http://a, token: env:A          | is no kind of system
+          kind: prometheus                                      | url
+          kind: prometheus, url: http://a, user: me             | token
+          kind: prometheus, url: http://me:planted@a            | not shown
+          kind: pagerduty, services: { sre: planted }           | not shown
+          kind: pagerduty, targets: [nowhere]                   | is no cluster or account
+          kind: github, token: env:A, projects: { a: shop }     | is no value for this key
+          kind: github, app-id: 1                               | private-key
+          kind: github, app-id: 1, private-key: planted         | not shown
+          kind: github, app-id: 1, private-key: env:K, token: env:A | takes no token
+          kind: jira-cloud, url: http://a, token: env:A, projects: { a: A }, priorities: { high: P1 } | "high"
+          """)
   void aMistakeIsToldOnceInBothLanguagesAndShowsNoSecret(String keys, String told)
       throws IOException {
     assertThat(read("one: {" + keys + "}").problems())
         .singleElement()
-        .satisfies(
-            problem -> {
-              assertThat(problem.message()).contains(told).doesNotContain("planted");
-              assertThat(problem.text().in(Locale.JAPANESE)).doesNotContainPattern("[a-z]+ [a-z]+");
-            });
+        .satisfies(problem -> {
+          assertThat(problem.message()).contains(told).doesNotContain("planted");
+          assertThat(problem.text().in(Locale.JAPANESE)).doesNotContainPattern("[a-z]+ [a-z]+");
+        });
   }
 }

@@ -41,9 +41,10 @@ class AccountRightsReaderTest {
     Account shop =
         account(
             """
-        read: { role: "arn:aws:iam::123456789012:role/ops/r", external-id: "env:X" }, \
-        targets-per-run: 7, protected-tags: { "保護": true }, break-glass: [admin-*], \
-        buckets: [shop-*], principals: [app-*]""");
+            read: { role: "arn:aws:iam::123456789012:role/ops/r", external-id: "env:X" }, \
+            targets-per-run: 7, protected-tags: { "保護": true }, break-glass: [admin-*], \
+            buckets: [shop-*], principals: [app-*]\
+            """);
 
     assertThat(shop.changeable()).isFalse();
     assertThat(shop.read().orElseThrow().path()).isEqualTo("/ops/");
@@ -67,16 +68,16 @@ class AccountRightsReaderTest {
       delimiter = '|',
       textBlock =
           """
-      read: { role: "arn:aws:iam::210987654321:role/r" } | is not in the account shop
-      change: { role: "arn:aws-cn:iam::123456789012:role/r" } | begin with arn:aws:iam
-      read: { role: "arn:aws:iam::123456789012:role/r" }, change: { role: "arn:aws:iam::123456789012:role/R" } | the role that reads
-      read: { role: "arn:aws:iam::123456789012:role/r", external-id: plain } | no reference to a secret
-      targets-per-step: 0 | no number of targets
-      break-glass: ["arn:aws:iam::123456789012:role/r"] | without ARN and path
-      buckets: ["s3://shop"] | no name of a bucket
-      protected-tags: { tier: [a, b] } | has one value
-      protected-tags: { "tier*": a } | no key of a tag
-      """)
+          read: { role: "arn:aws:iam::210987654321:role/r" } | is not in the account shop
+          change: { role: "arn:aws-cn:iam::123456789012:role/r" } | begin with arn:aws:iam
+          read: { role: "arn:aws:iam::123456789012:role/r" }, change: { role: "arn:aws:iam::123456789012:role/R" } | the role that reads
+          read: { role: "arn:aws:iam::123456789012:role/r", external-id: plain } | no reference to a secret
+          targets-per-step: 0 | no number of targets
+          break-glass: ["arn:aws:iam::123456789012:role/r"] | without ARN and path
+          buckets: ["s3://shop"] | no name of a bucket
+          protected-tags: { tier: [a, b] } | has one value
+          protected-tags: { "tier*": a } | no key of a tag
+          """)
   void mistakesAreRefused(String written, String told) throws IOException {
     assertThat(read(written).configuration()).isEmpty();
     assertThat(read(written).text(Locale.ENGLISH)).contains(told);

@@ -70,17 +70,14 @@ final class AwsNames {
       return Stream.empty();
     }
     return FORMS.stream()
-        .flatMap(
-            form ->
-                form.pattern()
-                    .matcher(text)
-                    .results()
-                    // Here the first label of an ElastiCache endpoint is no name.
-                    .filter(match -> !match.group("id").matches("master|replica|clustercfg"))
-                    .map(
-                        match ->
-                            new AwsResource(
-                                form.type(), match.group("id"), region(match), usedBy, error)));
+        .flatMap(form ->
+            form.pattern()
+                .matcher(text)
+                .results()
+                // Here the first label of an ElastiCache endpoint is no name.
+                .filter(match -> !match.group("id").matches("master|replica|clustercfg"))
+                .map(match ->
+                    new AwsResource(form.type(), match.group("id"), region(match), usedBy, error)));
   }
 
   private static String region(MatchResult match) {

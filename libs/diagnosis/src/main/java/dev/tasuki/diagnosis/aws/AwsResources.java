@@ -96,12 +96,11 @@ public final class AwsResources {
 
   private void add(String text, String user, String error) {
     AwsNames.in(text, user, ShortText.of(error, ERROR))
-        .forEach(
-            one ->
-                found.merge(
-                    one.type() + "/" + one.id(),
-                    one,
-                    (first, next) ->
-                        first.error().isEmpty() && !next.error().isEmpty() ? next : first));
+        .forEach(one ->
+            found.merge(
+                one.type() + "/" + one.id(),
+                one,
+                (first, next) ->
+                    first.error().isEmpty() && !next.error().isEmpty() ? next : first));
   }
 }

@@ -97,10 +97,9 @@ public final class AwsRules {
         facts.changes().stream()
             .filter(AwsRules::mayHarm)
             .sorted(Comparator.comparing(TrailChange::at).reversed())
-            .map(
-                it ->
-                    new FindingDetails.Change(
-                        it.at(), ShortText.of(it.resource().id(), 255), it.by(), it.operation()))
+            .map(it ->
+                new FindingDetails.Change(
+                    it.at(), ShortText.of(it.resource().id(), 255), it.by(), it.operation()))
             .distinct()
             .toList(),
         entries.stream()

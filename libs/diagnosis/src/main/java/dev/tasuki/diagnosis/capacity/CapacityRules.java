@@ -78,12 +78,11 @@ public record CapacityRules(ClusterObjects cluster, DiagnoseCapacity.Input asked
   static Stream<Pod> waiting(ClusterObjects cluster) {
     return cluster
         .pods()
-        .filter(
-            pod ->
-                pod.resource()
-                    .condition("PodScheduled", "False")
-                    .filter(condition -> condition.path("reason").asText().equals("Unschedulable"))
-                    .isPresent());
+        .filter(pod ->
+            pod.resource()
+                .condition("PodScheduled", "False")
+                .filter(condition -> condition.path("reason").asText().equals("Unschedulable"))
+                .isPresent());
   }
 
   private Stream<Pod> autoscalers() {
@@ -99,18 +98,16 @@ public record CapacityRules(ClusterObjects cluster, DiagnoseCapacity.Input asked
 
   private Stream<Shortage> autoscalerDown() {
     return autoscalers()
-        .filter(
-            pod ->
-                autoscalers()
-                    .noneMatch(other -> other.ready() && autoscaler(other).equals(autoscaler(pod))))
-        .map(
-            pod ->
-                new Shortage(
-                    Kind.AUTOSCALER_DOWN,
-                    "Pod/" + pod.name(),
-                    Text.of("capacity.autoscaler-down", autoscaler(pod), name(pod)),
-                    Text.EMPTY,
-                    diagnose(pod)));
+        .filter(pod ->
+            autoscalers()
+                .noneMatch(other -> other.ready() && autoscaler(other).equals(autoscaler(pod))))
+        .map(pod ->
+            new Shortage(
+                Kind.AUTOSCALER_DOWN,
+                "Pod/" + pod.name(),
+                Text.of("capacity.autoscaler-down", autoscaler(pod), name(pod)),
+                Text.EMPTY,
+                diagnose(pod)));
   }
 
   private Stream<Shortage> podsWait() {
@@ -220,18 +217,17 @@ public record CapacityRules(ClusterObjects cluster, DiagnoseCapacity.Input asked
         .all("ResourceQuota")
         .max(Comparator.comparingDouble(hard))
         .filter(_ -> promised > allocatable(resource).sum() * QUOTAS)
-        .map(
-            quota ->
-                new Shortage(
-                    Kind.QUOTA_OVERCOMMIT,
-                    "",
-                    Text.of(
-                        "capacity.quotas",
-                        resource,
-                        Amounts.shown(promised, resource),
-                        quota.namespace() + "/" + quota.name(),
-                        Amounts.shown(hard.applyAsDouble(quota), resource)),
-                    Text.of("capacity.quotas-advice")));
+        .map(quota ->
+            new Shortage(
+                Kind.QUOTA_OVERCOMMIT,
+                "",
+                Text.of(
+                    "capacity.quotas",
+                    resource,
+                    Amounts.shown(promised, resource),
+                    quota.namespace() + "/" + quota.name(),
+                    Amounts.shown(hard.applyAsDouble(quota), resource)),
+                Text.of("capacity.quotas-advice")));
   }
 
   private double requested(String resource) {

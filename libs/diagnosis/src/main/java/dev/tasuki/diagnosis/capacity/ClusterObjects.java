@@ -33,10 +33,9 @@ public record ClusterObjects(Instant at, List<ApiObject> objects, List<String> u
   /** Those that take new pods. */
   Stream<ApiObject> openNodes() {
     return all("Node")
-        .filter(
-            node ->
-                node.condition("Ready", "True").isPresent()
-                    && !node.at("/spec/unschedulable").asBoolean());
+        .filter(node ->
+            node.condition("Ready", "True").isPresent()
+                && !node.at("/spec/unschedulable").asBoolean());
   }
 
   /** Those of the last 15 minutes, the latest first. */

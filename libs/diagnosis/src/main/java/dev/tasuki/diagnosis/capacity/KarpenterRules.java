@@ -33,13 +33,12 @@ record KarpenterRules(ClusterObjects cluster, DiagnoseCapacity.Input asked) {
             cluster
                 .warnings()
                 .filter(event -> event.is("InsufficientCapacityError"))
-                .map(
-                    event ->
-                        new Shortage(
-                            Kind.LAUNCH_FAILS,
-                            "Karpenter",
-                            Text.of("capacity.no-instances", Shortage.quoted(event.message())),
-                            Text.of("capacity.no-instances-advice"))),
+                .map(event ->
+                    new Shortage(
+                        Kind.LAUNCH_FAILS,
+                        "Karpenter",
+                        Text.of("capacity.no-instances", Shortage.quoted(event.message())),
+                        Text.of("capacity.no-instances-advice"))),
             limits())
         .flatMap(some -> some);
   }
@@ -48,16 +47,15 @@ record KarpenterRules(ClusterObjects cluster, DiagnoseCapacity.Input asked) {
     return Stream.of("ValidationSucceeded", "NodeClassReady", "Ready", "NodeRegistrationHealthy")
         .flatMap(type -> pool.condition(type, "False").stream())
         .findFirst()
-        .map(
-            condition ->
-                new Shortage(
-                    Kind.POOL_NOT_READY,
-                    pool.id(),
-                    Text.of("capacity.pool-not-ready", pool.name(), said(condition)),
-                    Text.of(
-                        "capacity.pool-not-ready-advice",
-                        pool.text("/spec/template/spec/nodeClassRef/kind").toLowerCase(Locale.ROOT),
-                        pool.text("/spec/template/spec/nodeClassRef/name"))));
+        .map(condition ->
+            new Shortage(
+                Kind.POOL_NOT_READY,
+                pool.id(),
+                Text.of("capacity.pool-not-ready", pool.name(), said(condition)),
+                Text.of(
+                    "capacity.pool-not-ready-advice",
+                    pool.text("/spec/template/spec/nodeClassRef/kind").toLowerCase(Locale.ROOT),
+                    pool.text("/spec/template/spec/nodeClassRef/name"))));
   }
 
   private Optional<Shortage> stuck(ApiObject claim) {
@@ -70,26 +68,24 @@ record KarpenterRules(ClusterObjects cluster, DiagnoseCapacity.Input asked) {
     if (claim.condition("Launched", "True").isEmpty()) {
       return unmet(claim, "Launched")
           .filter(condition -> !condition.path("reason").asText().equals("AwaitingReconciliation"))
-          .map(
-              condition ->
-                  new Shortage(
-                      Kind.LAUNCH_FAILS,
-                      claim.id(),
-                      Text.of("capacity.launch-fails", claim.name(), said(condition)),
-                      Text.of("capacity.launch-fails-advice")));
+          .map(condition ->
+              new Shortage(
+                  Kind.LAUNCH_FAILS,
+                  claim.id(),
+                  Text.of("capacity.launch-fails", claim.name(), said(condition)),
+                  Text.of("capacity.launch-fails-advice")));
     }
     return unmet(claim, "Registered")
         .or(() -> unmet(claim, "Initialized"))
         .filter(_ -> cluster.older(claim.created(), TO_JOIN))
-        .map(
-            condition ->
-                new Shortage(
-                    Kind.NODES_DO_NOT_JOIN,
-                    claim.id(),
-                    Text.of("capacity.not-joined", claim.name(), said(condition)),
-                    Text.of(
-                        "capacity.not-joined-advice",
-                        claim.text("/status/providerID").replaceFirst(".*/", ""))));
+        .map(condition ->
+            new Shortage(
+                Kind.NODES_DO_NOT_JOIN,
+                claim.id(),
+                Text.of("capacity.not-joined", claim.name(), said(condition)),
+                Text.of(
+                    "capacity.not-joined-advice",
+                    claim.text("/status/providerID").replaceFirst(".*/", ""))));
   }
 
   private Shortage terminating(ApiObject claim) {
@@ -121,10 +117,9 @@ record KarpenterRules(ClusterObjects cluster, DiagnoseCapacity.Input asked) {
     return cluster
         .all("NodePool")
         .filter(pool -> asked.pool().isEmpty() || pool.name().equals(asked.pool()))
-        .flatMap(
-            pool ->
-                ApiFields.map(pool.at("/spec/limits")).keySet().stream()
-                    .map(resource -> new Limit(pool, resource)))
+        .flatMap(pool ->
+            ApiFields.map(pool.at("/spec/limits")).keySet().stream()
+                .map(resource -> new Limit(pool, resource)))
         .filter(limit -> limit.most() > 0)
         .filter(limit -> limit.used() > limit.most() * NEAR || refusesPods(limit.pool()))
         .sorted(Comparator.comparingDouble(limit -> -limit.used() / limit.most()))
@@ -139,9 +134,8 @@ record KarpenterRules(ClusterObjects cluster, DiagnoseCapacity.Input asked) {
     return cluster
         .warnings()
         .filter(event -> refusal.matcher(event.message()).find())
-        .anyMatch(
-            event ->
-                CapacityRules.waiting(cluster).anyMatch(pod -> pod.name().equals(event.about())));
+        .anyMatch(event ->
+            CapacityRules.waiting(cluster).anyMatch(pod -> pod.name().equals(event.about())));
   }
 
   private Shortage shortage(Limit limit) {

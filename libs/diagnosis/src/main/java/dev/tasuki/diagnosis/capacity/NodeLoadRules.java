@@ -162,24 +162,22 @@ public record NodeLoadRules(ClusterObjects cluster, ApiObject node, DiagnoseNode
             ", ",
             uses.stream()
                 .limit(3)
-                .map(
-                    use ->
-                        Text.of(
-                            "capacity.pod-uses",
-                            use.pod().resource().namespace() + "/" + use.pod().name(),
-                            Amounts.shown(use.used(), resource),
-                            Amounts.shown(use.requested(), resource)))
+                .map(use ->
+                    Text.of(
+                        "capacity.pod-uses",
+                        use.pod().resource().namespace() + "/" + use.pod().name(),
+                        Amounts.shown(use.used(), resource),
+                        Amounts.shown(use.requested(), resource)))
                 .toList());
   }
 
   private Optional<Double> used(ApiObject of, String resource) {
     return cluster
         .all("NodeMetrics")
-        .filter(
-            one ->
-                one.name().equals(of.name())
-                    && one.at("/usage").has(resource)
-                    && Amounts.allocatable(of, resource) > 0)
+        .filter(one ->
+            one.name().equals(of.name())
+                && one.at("/usage").has(resource)
+                && Amounts.allocatable(of, resource) > 0)
         .findFirst()
         .map(one -> Amounts.of(one.at("/usage"), resource));
   }
@@ -225,12 +223,11 @@ public record NodeLoadRules(ClusterObjects cluster, ApiObject node, DiagnoseNode
         .warnings()
         .filter(event -> event.about().equals(node.name()))
         .findFirst()
-        .map(
-            event ->
-                Text.of(
-                    "capacity.node-warning",
-                    event.resource().text("/reason"),
-                    Shortage.quoted(event.message())))
+        .map(event ->
+            Text.of(
+                "capacity.node-warning",
+                event.resource().text("/reason"),
+                Shortage.quoted(event.message())))
         .orElse(Text.EMPTY);
   }
 }

@@ -41,9 +41,8 @@ public record Difference(String path, String before, String after) {
     leaves("", to, after);
     return Stream.concat(after.keySet().stream(), before.keySet().stream())
         .distinct()
-        .map(
-            path ->
-                new Difference(path, before.getOrDefault(path, ""), after.getOrDefault(path, "")))
+        .map(path ->
+            new Difference(path, before.getOrDefault(path, ""), after.getOrDefault(path, "")))
         .filter(one -> !one.before.equals(one.after) && !one.isOfADefault())
         .toList();
   }

@@ -57,11 +57,10 @@ public final class TemplateFields {
 
   /** The variables whose names fit. */
   public static TemplateFields variables(Predicate<String> name) {
-    return new TemplateFields(
-        path ->
-            ofContainer("env").includes.test(path)
-                && path.size() > 3
-                && name.test(path.get(3).replaceFirst("#[0-9]+$", "")));
+    return new TemplateFields(path ->
+        ofContainer("env").includes.test(path)
+            && path.size() > 3
+            && name.test(path.get(3).replaceFirst("#[0-9]+$", "")));
   }
 
   /** Of one kind: {@code liveness}, {@code readiness} or {@code startup}. */
@@ -78,11 +77,10 @@ public final class TemplateFields {
   }
 
   public static TemplateFields ofContainer(String... names) {
-    return new TemplateFields(
-        path ->
-            path.size() > 2
-                && Set.of("containers", "initContainers").contains(path.getFirst())
-                && List.of(names).contains(path.get(2)));
+    return new TemplateFields(path ->
+        path.size() > 2
+            && Set.of("containers", "initContainers").contains(path.getFirst())
+            && List.of(names).contains(path.get(2)));
   }
 
   private static TemplateFields ofPod(String... names) {

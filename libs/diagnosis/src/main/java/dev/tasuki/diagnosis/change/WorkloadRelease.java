@@ -60,15 +60,14 @@ public record WorkloadRelease(
             workload.resource().text("/status/currentRevision"),
             Revision::serves,
             hasFailed)
-        .map(
-            previous ->
-                new WorkloadRelease(
-                    present.number(),
-                    at,
-                    at.isAfter(first),
-                    pods,
-                    previous,
-                    Difference.between(previous.template(), present.template())));
+        .map(previous ->
+            new WorkloadRelease(
+                present.number(),
+                at,
+                at.isAfter(first),
+                pods,
+                previous,
+                Difference.between(previous.template(), present.template())));
   }
 
   /** Its pods fail, or their events show that they did before they were replaced. */
@@ -87,11 +86,10 @@ public record WorkloadRelease(
   private static boolean ranAfter(ApiEvent backOff, List<ApiEvent> events) {
     String container = "/involvedObject/fieldPath";
     return events.stream()
-        .anyMatch(
-            event ->
-                event.message().startsWith("Stopping container")
-                    && event.resource().text(container).equals(backOff.resource().text(container))
-                    && event.at().isAfter(backOff.at().plusSeconds(45)));
+        .anyMatch(event ->
+            event.message().startsWith("Stopping container")
+                && event.resource().text(container).equals(backOff.resource().text(container))
+                && event.at().isAfter(backOff.at().plusSeconds(45)));
   }
 
   /** It is not new, and nobody has gone back from it to the earlier revision before. */

@@ -26,18 +26,16 @@ public final class Writes {
   /** The edits since it was created, the latest first. */
   public static List<Change> edits(ApiObject object) {
     return object.list("/metadata/managedFields").stream()
-        .filter(
-            entry ->
-                !entry.path("subresource").asText().equals("status")
-                    && !CONTROLLERS.contains(entry.path("manager").asText()))
+        .filter(entry ->
+            !entry.path("subresource").asText().equals("status")
+                && !CONTROLLERS.contains(entry.path("manager").asText()))
         .filter(entry -> ApiFields.time(entry.path("time")).isAfter(object.created()))
-        .map(
-            entry ->
-                change(
-                    object,
-                    ApiFields.time(entry.path("time")),
-                    writer(entry),
-                    String.join(", ", fields("", entry.path("fieldsV1"), 0))))
+        .map(entry ->
+            change(
+                object,
+                ApiFields.time(entry.path("time")),
+                writer(entry),
+                String.join(", ", fields("", entry.path("fieldsV1"), 0))))
         .filter(change -> !change.field().isEmpty())
         .sorted(Comparator.comparing(Change::at).reversed())
         .toList();
@@ -61,9 +59,8 @@ public final class Writes {
   /** The latest edit by a writer that owns only such fields, and so cannot have changed another. */
   public static Optional<Change> editOfOnly(ApiObject object, String field) {
     return edit(object, field)
-        .filter(
-            change ->
-                Stream.of(change.field().split(", ", -1)).allMatch(one -> one.contains(field)));
+        .filter(change ->
+            Stream.of(change.field().split(", ", -1)).allMatch(one -> one.contains(field)));
   }
 
   /** The latest edit of the data of a ConfigMap or Secret. */

@@ -42,9 +42,8 @@ public final class ErrorTable {
 
   private static final Pattern DEADLY = Pattern.compile("\\b(fatal|panic)\\b");
   private static final Comparator<ErrorPhrase> BY_WEIGHT =
-      Comparator.comparing(
-              (ErrorPhrase phrase) ->
-                  !phrase.row().symptom() && phrase.row().fault() != AtFault.NETWORK)
+      Comparator.comparing((ErrorPhrase phrase) ->
+              !phrase.row().symptom() && phrase.row().fault() != AtFault.NETWORK)
           .thenComparingInt(ErrorPhrase::length)
           .thenComparing(phrase -> phrase.row().id());
 
@@ -62,10 +61,9 @@ public final class ErrorTable {
     static final ErrorTable TABLE =
         new ErrorTable(
             SHIPPED.stream()
-                .flatMap(
-                    name ->
-                        ErrorFile.phrases(name, ResourceText.of(ErrorTable.class, name + ".yaml"))
-                            .stream())
+                .flatMap(name ->
+                    ErrorFile.phrases(name, ResourceText.of(ErrorTable.class, name + ".yaml"))
+                        .stream())
                 .collect(Collectors.groupingBy(ErrorPhrase::keyword)),
             List.of());
   }

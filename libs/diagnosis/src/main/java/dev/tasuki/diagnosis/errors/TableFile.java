@@ -40,11 +40,10 @@ public final class TableFile {
     } catch (JsonMappingException e) {
       String place =
           e.getPath().stream()
-              .map(
-                  step ->
-                      step.getFieldName() == null
-                          ? String.valueOf(step.getIndex() + 1)
-                          : step.getFieldName())
+              .map(step ->
+                  step.getFieldName() == null
+                      ? String.valueOf(step.getIndex() + 1)
+                      : step.getFieldName())
               .collect(Collectors.joining("."));
       throw invalid(Text.of("diagnosis.rows-field", ShortText.of(place, 100)));
     } catch (YamlEngineException | IOException | IllegalArgumentException e) {

@@ -169,14 +169,13 @@ public final class LogDigest {
   public List<LogEvent> eventsOfAllRoles() {
     List<LogEvent> summary = events();
     return first.map(LogEntry::at).stream()
-        .flatMap(
-            watched ->
-                Stream.of(
-                    summary.stream(),
-                    remarks(watched),
-                    lastLines.events(),
-                    slow.events(),
-                    requests.details(watched)))
+        .flatMap(watched ->
+            Stream.of(
+                summary.stream(),
+                remarks(watched),
+                lastLines.events(),
+                slow.events(),
+                requests.details(watched)))
         .flatMap(some -> some)
         .toList();
   }

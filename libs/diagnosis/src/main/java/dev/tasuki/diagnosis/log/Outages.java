@@ -97,13 +97,12 @@ final class Outages {
   }
 
   private void serve(Route route, Instant at) {
-    route.bursts.forEach(
-        (kind, burst) -> {
-          if (burst.servedMeanwhile + burst.servedAfter == 0) {
-            append(bursts.computeIfAbsent(kind, _ -> new ArrayDeque<>()), burst, BURSTS);
-          }
-          burst.serve(at);
-        });
+    route.bursts.forEach((kind, burst) -> {
+      if (burst.servedMeanwhile + burst.servedAfter == 0) {
+        append(bursts.computeIfAbsent(kind, _ -> new ArrayDeque<>()), burst, BURSTS);
+      }
+      burst.serve(at);
+    });
     route.bursts.values().removeIf(burst -> burst.servedAfter >= CALM);
     route.served = Optional.of(at);
     lastServed = at;
@@ -146,13 +145,12 @@ final class Outages {
     NavigableSet<Instant> starts = new TreeSet<>(over.stream().map(one -> one.from).toList());
     NavigableSet<Instant> ends = new TreeSet<>(over.stream().map(one -> one.until).toList());
     return over.stream()
-        .map(
-            one ->
-                new Ended(
-                    Objects.requireNonNullElse(starts.floor(one.first), one.from),
-                    Objects.requireNonNullElse(ends.ceiling(one.last), one.until),
-                    one.failed,
-                    one.servedAfter))
+        .map(one ->
+            new Ended(
+                Objects.requireNonNullElse(starts.floor(one.first), one.from),
+                Objects.requireNonNullElse(ends.ceiling(one.last), one.until),
+                one.failed,
+                one.servedAfter))
         .toList();
   }
 

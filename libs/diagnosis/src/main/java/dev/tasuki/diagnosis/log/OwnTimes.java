@@ -77,13 +77,10 @@ final class OwnTimes {
     }
     return Optional.of(
         periods.entrySet().stream()
-            .map(
-                one ->
-                    one.getKey()
-                        + zone
-                        + (one.getKey().equals(one.getValue())
-                            ? ""
-                            : " – " + one.getValue() + zone))
+            .map(one ->
+                one.getKey()
+                    + zone
+                    + (one.getKey().equals(one.getValue()) ? "" : " – " + one.getValue() + zone))
             .collect(Collectors.joining(", ", "", more ? ", …" : "")));
   }
 }

@@ -156,10 +156,9 @@ final class RequestCounts {
     Optional<Instant> surge =
         same.times
             .surge(watched)
-            .filter(
-                from ->
-                    !unbroken
-                        || same.times.since(from) >= Math.min(Outages.TELLING, same.times.total()));
+            .filter(from ->
+                !unbroken
+                    || same.times.since(from) >= Math.min(Outages.TELLING, same.times.total()));
     Optional<Instant> again = same.again.filter(from -> same.times.since(from) >= Outages.TELLING);
     surge = Stream.concat(surge.stream(), again.stream()).max(Comparator.naturalOrder());
     Instant since = surge.orElse(same.times.first());

@@ -236,17 +236,16 @@ final class StructuredLines {
         level == LogLevel.INFO || (saysNoMore(words) && saysNoMore(errorOf(fields)));
     return accessOf(fields)
         .filter(one -> onlyARequest || one.status() < 400 || one.status() >= 500)
-        .map(
-            one ->
-                new ParsedLine(
-                    onlyARequest ? LogLevel.INFO : level,
-                    true,
-                    onlyARequest
-                        ? one.route() + " " + one.status()
-                        : joined(words.strip(), errorOf(fields)),
-                    "",
-                    Optional.of(one),
-                    LoggedDurations.inFields(fields)));
+        .map(one ->
+            new ParsedLine(
+                onlyARequest ? LogLevel.INFO : level,
+                true,
+                onlyARequest
+                    ? one.route() + " " + one.status()
+                    : joined(words.strip(), errorOf(fields)),
+                "",
+                Optional.of(one),
+                LoggedDurations.inFields(fields)));
   }
 
   private static boolean saysNoMore(String message) {

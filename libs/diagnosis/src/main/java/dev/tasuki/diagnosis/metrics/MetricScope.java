@@ -48,11 +48,10 @@ public record MetricScope(
   public SortedMap<String, String> objectsOf(MetricRow row) {
     SortedMap<String, String> byName = new TreeMap<>();
     if (row.signal().subject() == Signal.Subject.NODE) {
-      nodes.forEach(
-          (name, address) -> {
-            byName.put(address, "Node/" + name);
-            byName.put(name, "Node/" + name);
-          });
+      nodes.forEach((name, address) -> {
+        byName.put(address, "Node/" + name);
+        byName.put(name, "Node/" + name);
+      });
     }
     for (String object : objects) {
       String[] parts = object.split("/", 2);
@@ -78,9 +77,8 @@ public record MetricScope(
   /** Kind and name of the workload whose pods are named like this one. */
   public Optional<String> workloadOf(String pod) {
     return objects.stream()
-        .filter(
-            object ->
-                !object.startsWith("Service/") && !object.startsWith("PersistentVolumeClaim/"))
+        .filter(object ->
+            !object.startsWith("Service/") && !object.startsWith("PersistentVolumeClaim/"))
         .filter(object -> PodNames.of(object).include(pod))
         .max(Comparator.comparingInt(object -> object.length() - object.indexOf('/')));
   }

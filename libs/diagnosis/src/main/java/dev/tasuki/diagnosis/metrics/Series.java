@@ -63,14 +63,13 @@ public record Series(
       SortedMap<Long, Double> points) {
     List<Long> times = new ArrayList<>();
     List<Double> values = new ArrayList<>();
-    points.forEach(
-        (time, value) -> {
-          double scaled = value * row.scale();
-          if (Double.isFinite(scaled)) {
-            times.add(time);
-            values.add(rounded(scaled));
-          }
-        });
+    points.forEach((time, value) -> {
+      double scaled = value * row.scale();
+      if (Double.isFinite(scaled)) {
+        times.add(time);
+        values.add(rounded(scaled));
+      }
+    });
     return times.isEmpty()
         ? Optional.empty()
         : Optional.of(

@@ -35,10 +35,9 @@ public record Trend(Series series, Instant since, double from, double perSecond)
     Duration third = span.dividedBy(3);
     List<List<Double>> thirds =
         Stream.of(0, 1, 2)
-            .map(
-                i ->
-                    series.between(
-                        since.plus(third.multipliedBy(i)), since.plus(third.multipliedBy(i + 1L))))
+            .map(i ->
+                series.between(
+                    since.plus(third.multipliedBy(i)), since.plus(third.multipliedBy(i + 1L))))
             .toList();
     if (series.times().getFirst() > since.getEpochSecond()
         || thirds.stream().anyMatch(values -> values.size() < FEWEST_IN_A_THIRD)) {

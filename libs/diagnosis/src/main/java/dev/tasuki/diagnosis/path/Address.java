@@ -49,11 +49,10 @@ public record Address(String host, int port) {
     String lower = text.toLowerCase(Locale.ROOT);
     return FORMS.stream()
         .flatMap(form -> form.all(lower).stream())
-        .map(
-            match ->
-                new Address(
-                    match.group("host").replaceAll("\\.$", ""),
-                    match.group("port") == null ? 0 : Integer.parseInt(match.group("port"))))
+        .map(match ->
+            new Address(
+                match.group("host").replaceAll("\\.$", ""),
+                match.group("port") == null ? 0 : Integer.parseInt(match.group("port"))))
         .filter(one -> one.isIp() || !NO_HOST.matcher(one.host()).matches())
         .distinct()
         .toList();

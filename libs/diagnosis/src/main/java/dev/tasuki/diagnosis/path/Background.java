@@ -140,14 +140,11 @@ public record Background(Situation situation, Workload workload) {
 
   private boolean beganWithTheFailures(ErrorLine error) {
     return situation.traffic().failing().stream()
-        .filter(
-            one ->
-                error.event().surged()
-                    || (one.workload().equals(workload) && !one.event().surged()))
-        .anyMatch(
-            one ->
-                Duration.between(one.since(), error.since()).abs().compareTo(TOGETHER) <= 0
-                    && error.event().count() * 2 >= one.event().count());
+        .filter(one ->
+            error.event().surged() || (one.workload().equals(workload) && !one.event().surged()))
+        .anyMatch(one ->
+            Duration.between(one.since(), error.since()).abs().compareTo(TOGETHER) <= 0
+                && error.event().count() * 2 >= one.event().count());
   }
 
   private boolean isApartFromTheFailures(ErrorLine error) {

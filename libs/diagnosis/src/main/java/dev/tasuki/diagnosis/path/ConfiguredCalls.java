@@ -35,10 +35,8 @@ record ConfiguredCalls(Cluster cluster, Services services, Workload caller) {
     for (PodSetting text : PodSetting.texts(cluster, caller)) {
       ofAddresses(text).forEach(call -> calls.putIfAbsent(call.address(), call));
       ofOptions(text)
-          .filter(
-              call ->
-                  calls.values().stream()
-                      .noneMatch(known -> known.service().equals(call.service())))
+          .filter(call ->
+              calls.values().stream().noneMatch(known -> known.service().equals(call.service())))
           .forEach(call -> calls.put(call.address(), call));
     }
     for (Call call : List.copyOf(calls.values())) {

@@ -34,9 +34,8 @@ public record Entrances(Situation situation) {
         .filter(namespace -> namespace.matches("[a-z0-9][-a-z0-9]{0,62}"))
         .distinct()
         .limit(NAMESPACES)
-        .forEach(
-            namespace ->
-                reads.add(new Read.Custom(GATEWAY_API, "v1", "gateways", "Gateway", namespace)));
+        .forEach(namespace ->
+            reads.add(new Read.Custom(GATEWAY_API, "v1", "gateways", "Gateway", namespace)));
     if (situation.cluster().all(GATEWAY).anyMatch(one -> !isProgrammed(one))) {
       reads.add(GATEWAY_CLASSES);
     }
@@ -56,12 +55,11 @@ public record Entrances(Situation situation) {
         .cluster()
         .all("Ingress", situation.namespace())
         .filter(one -> one.list("/status/loadBalancer/ingress").isEmpty())
-        .filter(
-            one ->
-                situation.isOfWholeNamespace()
-                    || situation.names(one)
-                    || Services.ofIngress(one).stream()
-                        .anyMatch(backend -> isOfSubject(backend.path("name").asText())));
+        .filter(one ->
+            situation.isOfWholeNamespace()
+                || situation.names(one)
+                || Services.ofIngress(one).stream()
+                    .anyMatch(backend -> isOfSubject(backend.path("name").asText())));
   }
 
   public Stream<ApiObject> routes() {
@@ -74,10 +72,8 @@ public record Entrances(Situation situation) {
   public static List<Parent> parents(ApiObject route) {
     return route.list("/spec/parentRefs").stream()
         .filter(one -> one.path("kind").asText("Gateway").equals("Gateway"))
-        .map(
-            one ->
-                new Parent(
-                    one.path("namespace").asText(route.namespace()), one.path("name").asText()))
+        .map(one ->
+            new Parent(one.path("namespace").asText(route.namespace()), one.path("name").asText()))
         .toList();
   }
 

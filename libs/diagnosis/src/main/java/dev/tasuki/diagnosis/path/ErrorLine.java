@@ -66,14 +66,13 @@ public record ErrorLine(
     Optional<ErrorKind> kind =
         ErrorKind.of(
             event.answers().isPresent() ? LogLevel.ERROR : event.level(), event.whole(), known);
-    return kind.map(
-        found ->
-            new ErrorLine(
-                pod,
-                container.name(),
-                event,
-                event.answers().isPresent() && found == ErrorKind.OTHER ? ErrorKind.ANSWER : found,
-                known));
+    return kind.map(found ->
+        new ErrorLine(
+            pod,
+            container.name(),
+            event,
+            event.answers().isPresent() && found == ErrorKind.OTHER ? ErrorKind.ANSWER : found,
+            known));
   }
 
   public static long count(List<ErrorLine> errors) {
@@ -192,10 +191,9 @@ public record ErrorLine(
   /** The workload is itself the server whose error this is. */
   public boolean isOfOwnServer(Workload workload) {
     return known
-        .filter(
-            row ->
-                Services.ports(workload).stream().anyMatch(row.ports()::contains)
-                    || (!row.ports().isEmpty() && runs(workload, row.software())))
+        .filter(row ->
+            Services.ports(workload).stream().anyMatch(row.ports()::contains)
+                || (!row.ports().isEmpty() && runs(workload, row.software())))
         .isPresent();
   }
 

@@ -49,9 +49,8 @@ public record PodHealth(Situation situation) {
       return List.of();
     }
     return workload.pods().stream()
-        .filter(
-            pod ->
-                pod.live() ? isUnwell(workload, pod, asked) : workload.runsOnce() && pod.failed())
+        .filter(pod ->
+            pod.live() ? isUnwell(workload, pod, asked) : workload.runsOnce() && pod.failed())
         .sorted(Pod.bySeverity().reversed())
         .toList();
   }
@@ -79,10 +78,9 @@ public record PodHealth(Situation situation) {
         || workload.ready().stream()
             .flatMap(sibling -> sibling.containers().stream())
             .filter(other -> other.restarts() == 0 && !pod.containers().contains(other))
-            .anyMatch(
-                other ->
-                    Stream.of("image", kind + "Probe")
-                        .allMatch(key -> other.spec().path(key).equals(spec.path(key))));
+            .anyMatch(other ->
+                Stream.of("image", kind + "Probe")
+                    .allMatch(key -> other.spec().path(key).equals(spec.path(key))));
   }
 
   /** It is being stopped, or has yet to become Ready and has not failed. */

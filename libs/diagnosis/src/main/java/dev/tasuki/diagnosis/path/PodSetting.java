@@ -34,9 +34,8 @@ public record PodSetting(String container, String name, String value, String sou
         String source = "ConfigMap/" + from.at("/configMapRef/name").asText();
         String prefix = from.path("prefix").asText();
         data(cluster, workload, source)
-            .forEach(
-                (key, value) ->
-                    named.put(prefix + key, new PodSetting(in, prefix + key, value, source, key)));
+            .forEach((key, value) ->
+                named.put(prefix + key, new PodSetting(in, prefix + key, value, source, key)));
       }
       for (JsonNode variable : ApiFields.list(container.path("env"))) {
         String name = variable.path("name").asText();
@@ -77,12 +76,10 @@ public record PodSetting(String container, String name, String value, String sou
   /** Kind and name of the ConfigMaps and Secrets that give it variables, read once at a start. */
   public static List<String> environment(Workload workload) {
     return workload.containers().stream()
-        .flatMap(
-            container ->
-                Stream.concat(
-                    ApiFields.list(container.path("envFrom")).stream(),
-                    ApiFields.list(container.path("env")).stream()
-                        .map(one -> one.path("valueFrom"))))
+        .flatMap(container ->
+            Stream.concat(
+                ApiFields.list(container.path("envFrom")).stream(),
+                ApiFields.list(container.path("env")).stream().map(one -> one.path("valueFrom"))))
         .map(PodSetting::source)
         .filter(source -> !source.isEmpty())
         .distinct()
@@ -107,10 +104,9 @@ public record PodSetting(String container, String name, String value, String sou
 
   private static Stream<String> mounted(Workload workload) {
     return ApiFields.list(workload.template().at("/spec/volumes")).stream()
-        .flatMap(
-            volume ->
-                Stream.concat(
-                    Stream.of(volume), ApiFields.list(volume.at("/projected/sources")).stream()))
+        .flatMap(volume ->
+            Stream.concat(
+                Stream.of(volume), ApiFields.list(volume.at("/projected/sources")).stream()))
         .map(PodSetting::source)
         .filter(source -> !source.isEmpty() && !source.equals("ConfigMap/kube-root-ca.crt"));
   }

@@ -53,10 +53,9 @@ public final class Routes {
             .map(host -> new Address(host, 0))
             .anyMatch(host -> host.surelyInCluster() && host.service().equals(service.name()))
         || route.list("/spec/parentRefs").stream()
-            .anyMatch(
-                parent ->
-                    parent.path("kind").asText().equals("Service")
-                        && parent.path("name").asText().equals(service.name()));
+            .anyMatch(parent ->
+                parent.path("kind").asText().equals("Service")
+                    && parent.path("name").asText().equals(service.name()));
   }
 
   private static void addBackends(ApiObject route, List<Destination> all) {

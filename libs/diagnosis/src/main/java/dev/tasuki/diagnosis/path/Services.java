@@ -58,11 +58,10 @@ public final class Services {
     boolean ofAMember =
         cluster
             .all("StatefulSet", namespace)
-            .map(
-                set ->
-                    Pattern.quote(set.name())
-                        + "-[0-9]+\\."
-                        + Pattern.quote(set.text("/spec/serviceName")))
+            .map(set ->
+                Pattern.quote(set.name())
+                    + "-[0-9]+\\."
+                    + Pattern.quote(set.text("/spec/serviceName")))
             .anyMatch(address.host()::matches);
     return ofAMember
         ? new Address(address.host() + "." + namespace + ".svc", address.port())

@@ -213,12 +213,11 @@ public final class Situation {
     boolean unknownIp =
         call.address().isIp() && call.setting().isEmpty() && call.service().isEmpty();
     return call.caller()
-        .filter(
-            caller ->
-                backends(call).contains(caller)
-                    || (unknownIp
-                        && caller.resource().is("StatefulSet")
-                        && Services.ports(caller).contains(call.address().port())))
+        .filter(caller ->
+            backends(call).contains(caller)
+                || (unknownIp
+                    && caller.resource().is("StatefulSet")
+                    && Services.ports(caller).contains(call.address().port())))
         .isPresent();
   }
 

@@ -50,14 +50,13 @@ public final class TeamKnowledge {
     for (ApiObject map :
         cluster.all("ConfigMap").filter(one -> one.labels().containsKey(label)).toList()) {
       ApiFields.map(map.at("/data"))
-          .forEach(
-              (file, yaml) -> {
-                try {
-                  reader.accept(map, yaml);
-                } catch (RunbookException e) {
-                  mistakes.add(new Mistake(map, file, e.text()));
-                }
-              });
+          .forEach((file, yaml) -> {
+            try {
+              reader.accept(map, yaml);
+            } catch (RunbookException e) {
+              mistakes.add(new Mistake(map, file, e.text()));
+            }
+          });
     }
   }
 

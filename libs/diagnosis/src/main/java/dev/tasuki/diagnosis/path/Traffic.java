@@ -74,10 +74,8 @@ public final class Traffic {
       ended.addAll(
           ifTelling(
               failures.stream()
-                  .filter(
-                      one ->
-                          one.answers().status() >= 500
-                              && one.event().at().plus(LATELY).isAfter(now))
+                  .filter(one ->
+                      one.answers().status() >= 500 && one.event().at().plus(LATELY).isAfter(now))
                   .toList()));
     }
   }
@@ -100,10 +98,9 @@ public final class Traffic {
 
   private List<LogEvent> events(Workload workload) {
     return workload.live().stream()
-        .flatMap(
-            pod ->
-                pod.containers().stream()
-                    .flatMap(container -> cluster.log(pod, container, false).stream()))
+        .flatMap(pod ->
+            pod.containers().stream()
+                .flatMap(container -> cluster.log(pod, container, false).stream()))
         .filter(event -> event.answers().isPresent())
         .toList();
   }
@@ -170,20 +167,18 @@ public final class Traffic {
   private FailingRequests sum(FailingRequests one, List<FailingRequests> ofItsWorkload) {
     List<LogEvent> same =
         ofItsWorkload.stream()
-            .filter(
-                other ->
-                    other.answers().route().equals(one.answers().route())
-                        && other.answers().status() == one.answers().status())
+            .filter(other ->
+                other.answers().route().equals(one.answers().route())
+                    && other.answers().status() == one.answers().status())
             .map(FailingRequests::event)
             .toList();
     return one.workload().live().stream()
-        .flatMap(
-            pod ->
-                pod.containers().stream()
-                    .flatMap(container -> cluster.log(pod, container, false).stream())
-                    .filter(same::contains)
-                    .max(Comparator.comparingLong(LogEvent::count))
-                    .stream())
+        .flatMap(pod ->
+            pod.containers().stream()
+                .flatMap(container -> cluster.log(pod, container, false).stream())
+                .filter(same::contains)
+                .max(Comparator.comparingLong(LogEvent::count))
+                .stream())
         .map(event -> new FailingRequests(one.workload(), event, event.answers().orElseThrow()))
         .reduce(FailingRequests::plus)
         .orElse(one);
@@ -225,9 +220,8 @@ public final class Traffic {
     return all.stream()
         .filter(one -> one.servedBefore() > 0)
         .map(LogEvent.Answers::route)
-        .filter(
-            route ->
-                all.stream().noneMatch(one -> one.route().equals(route) && one.servedAfter() > 0));
+        .filter(route ->
+            all.stream().noneMatch(one -> one.route().equals(route) && one.servedAfter() > 0));
   }
 
   /**

@@ -46,11 +46,10 @@ public final class WorkloadControllers {
     Stream<String> scaled =
         cluster
             .ownedBy(namespace, controller.shortId(), "HorizontalPodAutoscaler")
-            .map(
-                one ->
-                    one.text("/spec/scaleTargetRef/kind")
-                        + "/"
-                        + one.text("/spec/scaleTargetRef/name"));
+            .map(one ->
+                one.text("/spec/scaleTargetRef/kind")
+                    + "/"
+                    + one.text("/spec/scaleTargetRef/name"));
     Stream<String> copied =
         cluster
             .ownedBy(namespace, controller.shortId(), "Deployment")
@@ -86,11 +85,10 @@ public final class WorkloadControllers {
   /** The workloads that run its pods in its place. */
   public List<Workload> successors(Workload original) {
     return workloads.stream()
-        .filter(
-            one ->
-                one.namespace().equals(original.namespace())
-                    && !one.equals(original)
-                    && hasTakenOver(one, original))
+        .filter(one ->
+            one.namespace().equals(original.namespace())
+                && !one.equals(original)
+                && hasTakenOver(one, original))
         .toList();
   }
 

@@ -24,11 +24,10 @@ public record ConfigEdit(Situation situation, Workload workload, ApiObject sourc
   /** The latest first. */
   public static Stream<ConfigEdit> of(Situation situation, Workload workload) {
     return PodSetting.sources(situation.cluster(), workload)
-        .flatMap(
-            source ->
-                Writes.dataEdit(situation.cluster(), source)
-                    .map(change -> new ConfigEdit(situation, workload, source, change))
-                    .stream())
+        .flatMap(source ->
+            Writes.dataEdit(situation.cluster(), source)
+                .map(change -> new ConfigEdit(situation, workload, source, change))
+                .stream())
         .sorted(Comparator.comparing(ConfigEdit::at).reversed());
   }
 

@@ -107,23 +107,21 @@ public record Onset(Situation situation, Workload workload, Instant at, boolean 
   private Optional<ErrorLine> among(List<ErrorLine> errors) {
     return ErrorLine.mostTelling(
         errors.stream()
-            .filter(
-                error ->
-                    error.event().count() >= ErrorLine.TELLING
-                        && Duration.between(error.since(), at).abs().compareTo(TOGETHER) <= 0)
+            .filter(error ->
+                error.event().count() >= ErrorLine.TELLING
+                    && Duration.between(error.since(), at).abs().compareTo(TOGETHER) <= 0)
             .toList());
   }
 
   /** Says which other clients were changed, scaled up or started at that moment. */
   public Stream<Text> newLoad() {
     return otherClients().stream()
-        .flatMap(
-            client ->
-                changesOf(List.of(client)).stream()
-                    .map(RecentChange::text)
-                    .findFirst()
-                    .or(() -> newPods(client))
-                    .stream());
+        .flatMap(client ->
+            changesOf(List.of(client)).stream()
+                .map(RecentChange::text)
+                .findFirst()
+                .or(() -> newPods(client))
+                .stream());
   }
 
   private Optional<Text> newPods(Workload client) {

@@ -44,10 +44,9 @@ record Signs(
     List<Pod> pods =
         affected.stream()
             .map(situation::failing)
-            .filter(
-                some ->
-                    some.stream().anyMatch(pod -> pod.name().equals(suspect.pod()))
-                        || errors.stream().anyMatch(error -> some.contains(error.pod())))
+            .filter(some ->
+                some.stream().anyMatch(pod -> pod.name().equals(suspect.pod()))
+                    || errors.stream().anyMatch(error -> some.contains(error.pod())))
             .findFirst()
             .orElse(List.of());
     List<FailingRequests> requests =
@@ -155,10 +154,9 @@ record Signs(
   Optional<Workload> stalled() {
     return suspect
         .workload()
-        .filter(
-            one ->
-                situation.isShortOfPods(one)
-                    || Refusal.of(situation, one).isPresent()
-                    || one.resource().condition("Failed", "True").isPresent());
+        .filter(one ->
+            situation.isShortOfPods(one)
+                || Refusal.of(situation, one).isPresent()
+                || one.resource().condition("Failed", "True").isPresent());
   }
 }

@@ -154,10 +154,8 @@ public final class ApiObject {
   /** The condition of this type, if it has this status. */
   public Optional<JsonNode> condition(String type, String status) {
     return list("/status/conditions").stream()
-        .filter(
-            one ->
-                one.path("type").asText().equals(type)
-                    && one.path("status").asText().equals(status))
+        .filter(one ->
+            one.path("type").asText().equals(type) && one.path("status").asText().equals(status))
         .findFirst();
   }
 

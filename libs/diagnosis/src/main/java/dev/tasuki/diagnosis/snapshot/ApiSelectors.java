@@ -36,13 +36,12 @@ public final class ApiSelectors {
   public static String shown(JsonNode required) {
     return ApiFields.list(required.path("nodeSelectorTerms")).stream()
         .flatMap(term -> ApiFields.list(term.path("matchExpressions")).stream())
-        .map(
-            rule ->
-                rule.path("key").asText()
-                    + " "
-                    + rule.path("operator").asText()
-                    + " "
-                    + ApiFields.texts(rule.path("values")))
+        .map(rule ->
+            rule.path("key").asText()
+                + " "
+                + rule.path("operator").asText()
+                + " "
+                + ApiFields.texts(rule.path("values")))
         .collect(Collectors.joining(", "));
   }
 }

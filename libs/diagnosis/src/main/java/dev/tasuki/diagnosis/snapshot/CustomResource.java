@@ -105,13 +105,12 @@ public record CustomResource(ApiObject resource) {
     Optional<Complaint> ofCondition =
         resource.list("/status/conditions").stream()
             .filter(CustomResource::isBad)
-            .map(
-                one ->
-                    new Complaint(
-                        one.path("type").asText() + "=" + one.path("status").asText(),
-                        one.path("reason").asText(),
-                        one.path("message").asText(),
-                        ApiFields.time(one.path("lastTransitionTime"))))
+            .map(one ->
+                new Complaint(
+                    one.path("type").asText() + "=" + one.path("status").asText(),
+                    one.path("reason").asText(),
+                    one.path("message").asText(),
+                    ApiFields.time(one.path("lastTransitionTime"))))
             .max(
                 Comparator.comparing((Complaint one) -> one.state().endsWith("=True"))
                     .thenComparing(one -> FAILED.matcher(one.reason()).matches()));

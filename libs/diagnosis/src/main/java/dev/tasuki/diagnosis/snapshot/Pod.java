@@ -133,15 +133,14 @@ public record Pod(ApiObject resource) {
 
   private Stream<Container> containers(String specs, String statuses, boolean init) {
     return resource.list("/spec/" + specs).stream()
-        .map(
-            spec ->
-                new Container(
-                    spec,
-                    resource.list("/status/" + statuses).stream()
-                        .filter(status -> status.path("name").equals(spec.path("name")))
-                        .findFirst()
-                        .orElse(MissingNode.getInstance()),
-                    init));
+        .map(spec ->
+            new Container(
+                spec,
+                resource.list("/status/" + statuses).stream()
+                    .filter(status -> status.path("name").equals(spec.path("name")))
+                    .findFirst()
+                    .orElse(MissingNode.getInstance()),
+                init));
   }
 
   /** The container that says most about what is wrong; of equals, the one that starts first. */
@@ -150,9 +149,8 @@ public record Pod(ApiObject resource) {
       // The steps after the one that failed are skipped or killed, and end with an error too.
       Optional<Container> first =
           containers().stream()
-              .filter(
-                  one ->
-                      !one.sidecar() && one.status().at("/state/terminated/exitCode").asInt() != 0)
+              .filter(one ->
+                  !one.sidecar() && one.status().at("/state/terminated/exitCode").asInt() != 0)
               .min(
                   Comparator.comparing((Container one) -> !one.outOfMemory())
                       .thenComparing(Container::ended));

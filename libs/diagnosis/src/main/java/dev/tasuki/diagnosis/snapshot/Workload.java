@@ -30,11 +30,10 @@ public record Workload(ApiObject resource, List<Pod> pods) {
     ReplicaSetOwners.in(cluster).forEach(owner -> all.add(of(cluster, owner)));
     cluster
         .all("ReplicaSet")
-        .filter(
-            set ->
-                set.number("/spec/replicas") > 0
-                    && !ReplicaSetOwners.hasUnknownOwner(set)
-                    && cluster.find(set.namespace(), set.owner()).isEmpty())
+        .filter(set ->
+            set.number("/spec/replicas") > 0
+                && !ReplicaSetOwners.hasUnknownOwner(set)
+                && cluster.find(set.namespace(), set.owner()).isEmpty())
         .forEach(set -> all.add(of(cluster, set)));
     Set<Pod> owned = all.stream().flatMap(one -> one.pods().stream()).collect(Collectors.toSet());
     cluster

@@ -67,10 +67,8 @@ final class HttpRouteRules {
     return ApiFields.list(rule.path("backendRefs")).stream()
         .filter(one -> one.path("kind").asText("Service").equals("Service"))
         .filter(one -> one.path("weight").asInt(1) > 0)
-        .map(
-            one ->
-                new Backend(
-                    one.path("namespace").asText(route.namespace()), one.path("name").asText()))
+        .map(one ->
+            new Backend(one.path("namespace").asText(route.namespace()), one.path("name").asText()))
         .toList();
   }
 }

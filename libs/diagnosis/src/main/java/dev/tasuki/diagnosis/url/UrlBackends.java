@@ -53,10 +53,8 @@ public record UrlBackends(List<ApiObject> objects, List<String> unread) {
     List<ApiObject> addressed = all("Service").filter(one -> hasAddress(one, url.host())).toList();
     String port = Integer.toString(url.port());
     return addressed.stream()
-        .filter(
-            one ->
-                addressed.size() == 1
-                    || one.at("/spec/ports").findValuesAsText("port").contains(port))
+        .filter(one ->
+            addressed.size() == 1 || one.at("/spec/ports").findValuesAsText("port").contains(port))
         .map(Backend::of)
         .toList();
   }
@@ -100,10 +98,8 @@ public record UrlBackends(List<ApiObject> objects, List<String> unread) {
   /** Within a namespace, a name is that of a Service, or of a pod and its headless Service. */
   private List<Backend> named(List<String> name, String namespace) {
     return all("Service")
-        .filter(
-            one ->
-                name.size() == 1
-                    || (name.size() == 2 && one.text("/spec/clusterIP").equals("None")))
+        .filter(one ->
+            name.size() == 1 || (name.size() == 2 && one.text("/spec/clusterIP").equals("None")))
         .filter(one -> one.namespace().equals(namespace) && one.name().equals(name.getLast()))
         .map(Backend::of)
         .toList();

@@ -47,15 +47,14 @@ final class NodeLoadRulesTest {
     assertThat(found.deployment()).isEqualTo(moved);
     assertThat(found.details().causes())
         .hasSize(cause == Kind.CALM ? 0 : 1)
-        .allSatisfy(
-            it ->
-                assertThat(found.finding().english())
-                    .isEqualTo(
-                        it.evidence().getFirst().english()
-                            + " "
-                            + it.summary().english()
-                            + " "
-                            + it.advice().english()));
+        .allSatisfy(it ->
+            assertThat(found.finding().english())
+                .isEqualTo(
+                    it.evidence().getFirst().english()
+                        + " "
+                        + it.summary().english()
+                        + " "
+                        + it.advice().english()));
     assertThat(found.finding().english()).contains("shop/api-7c9d8-x2x4z");
   }
 

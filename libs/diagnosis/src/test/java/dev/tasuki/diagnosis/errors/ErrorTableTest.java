@@ -41,12 +41,10 @@ class ErrorTableTest {
 
     assertThat(lines)
         .isNotEmpty()
-        .allSatisfy(
-            line ->
-                assertThat(
-                        ErrorTable.shipped().find(line[1]).map(KnownError::id).orElse(file + ":-"))
-                    .as(line[1])
-                    .isEqualTo(file + ":" + line[0]));
+        .allSatisfy(line ->
+            assertThat(ErrorTable.shipped().find(line[1]).map(KnownError::id).orElse(file + ":-"))
+                .as(line[1])
+                .isEqualTo(file + ":" + line[0]));
   }
 
   @ParameterizedTest
@@ -60,12 +58,11 @@ class ErrorTableTest {
 
     assertThat(rows).extracting(KnownError::id).doesNotHaveDuplicates();
     assertThat(rows)
-        .allSatisfy(
-            row -> {
-              assertThat(row.meaning().english()).endsWith(".");
-              assertThat(row.meaning().in(Locale.JAPANESE)).endsWith("。");
-              assertThat(row.next().isEmpty()).as(row.id()).isEqualTo(row.isEveryday());
-            });
+        .allSatisfy(row -> {
+          assertThat(row.meaning().english()).endsWith(".");
+          assertThat(row.meaning().in(Locale.JAPANESE)).endsWith("。");
+          assertThat(row.next().isEmpty()).as(row.id()).isEqualTo(row.isEveryday());
+        });
   }
 
   @ParameterizedTest

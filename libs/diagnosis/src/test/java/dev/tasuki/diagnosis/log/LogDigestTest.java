@@ -44,10 +44,8 @@ class LogDigestTest {
     return Stream.of(
             Files.readString(Path.of("src/test/resources/log-entries.txt")).split("(?m)^==== ", -1))
         .skip(1)
-        .map(
-            one ->
-                Named.of(
-                    one.lines().findFirst().orElseThrow(), one.substring(one.indexOf('\n') + 1)));
+        .map(one ->
+            Named.of(one.lines().findFirst().orElseThrow(), one.substring(one.indexOf('\n') + 1)));
   }
 
   @ParameterizedTest
@@ -68,15 +66,15 @@ class LogDigestTest {
       quoteCharacter = '`',
       textBlock =
           """
-   10.0.0.1 - - [05/Jan/2027:03:00:00 +0000] "GET /orders/17?x=1 HTTP/1.1" 502 157 "-" "curl"
-   INFO:     10.0.0.1:53122 - "GET /orders/17 HTTP/1.1" 502 Bad Gateway
-   10.0.0.1:41234 [05/Jan/2027:03:00:00.123] web api/s1 0/0/-1/-1/3 502 217 - - SC-- 1/1/0/0/3 0/0 "GET /orders/17 HTTP/1.1"
-   [GIN] 2027/01/05 - 03:00:00 | 502 |  1.2ms | 10.0.0.1 | GET      "/orders/17"
-   GET /orders/17 502 3.102 ms - 12
-   {"level":30,"req":{"method":"GET","url":"/orders/17"},"res":{"statusCode":502},"msg":"request completed"}
-   {"request":"GET /orders/17 HTTP/2.0","status":"502"}
-   level=info method=GET path=/orders/17 status=502 took=3ms
-   """)
+          10.0.0.1 - - [05/Jan/2027:03:00:00 +0000] "GET /orders/17?x=1 HTTP/1.1" 502 157 "-" "curl"
+          INFO:     10.0.0.1:53122 - "GET /orders/17 HTTP/1.1" 502 Bad Gateway
+          10.0.0.1:41234 [05/Jan/2027:03:00:00.123] web api/s1 0/0/-1/-1/3 502 217 - - SC-- 1/1/0/0/3 0/0 "GET /orders/17 HTTP/1.1"
+          [GIN] 2027/01/05 - 03:00:00 | 502 |  1.2ms | 10.0.0.1 | GET      "/orders/17"
+          GET /orders/17 502 3.102 ms - 12
+          {"level":30,"req":{"method":"GET","url":"/orders/17"},"res":{"statusCode":502},"msg":"request completed"}
+          {"request":"GET /orders/17 HTTP/2.0","status":"502"}
+          level=info method=GET path=/orders/17 status=502 took=3ms
+          """)
   void aFailedRequestIsFoundInEachAccessLog(String line) {
     write(0, line);
 
@@ -91,15 +89,15 @@ class LogDigestTest {
       quoteCharacter = '`',
       textBlock =
           """
-   {"level":"error","logger":"http.log.access","msg":"handled request","request":{"proto":"HTTP/1.1","method":"GET","uri":"/a","headers":{"User-Agent":["curl"]}},"duration":2.5,"status":%d}
-   2027/01/05 03:00:00.123\tERROR\thttp.log.access.log0\thandled request\t{"request": {"proto": "HTTP/1.1", "method": "GET", "uri": "/a"}, "duration": 2.5, "status": %d}
-   {"DownstreamStatus":%d,"Duration":2500000000,"RequestMethod":"GET","RequestPath":"/a","level":"info","msg":""}
-   10.0.0.1 - - [05/Jan/2027:03:00:00 +0000] "GET /a HTTP/1.1" %d 11 "-" "-" 63 "web@file" "http://web:80" 2500ms
-   10.0.0.1:41234 [05/Jan/2027:03:00:00.123] web api/s1 0/0/1/2499/2500 %d 217 - - ---- 1/1/0/0/3 0/0 "GET /a HTTP/1.1"
-   [2027-01-05T03:00:00.310Z] "GET /a HTTP/1.1" %d - 154 0 2500 2499 "10.0.35.28" "curl" "cc21d9b0" "web" "10.0.2.1:80"
-   level=error msg="Request Completed" method=GET path=/a status=%d duration=2.5s
-   2027/01/05 03:00:00 ERROR request method=GET path=/a status=%d latency=2.5s
-   """)
+          {"level":"error","logger":"http.log.access","msg":"handled request","request":{"proto":"HTTP/1.1","method":"GET","uri":"/a","headers":{"User-Agent":["curl"]}},"duration":2.5,"status":%d}
+          2027/01/05 03:00:00.123\tERROR\thttp.log.access.log0\thandled request\t{"request": {"proto": "HTTP/1.1", "method": "GET", "uri": "/a"}, "duration": 2.5, "status": %d}
+          {"DownstreamStatus":%d,"Duration":2500000000,"RequestMethod":"GET","RequestPath":"/a","level":"info","msg":""}
+          10.0.0.1 - - [05/Jan/2027:03:00:00 +0000] "GET /a HTTP/1.1" %d 11 "-" "-" 63 "web@file" "http://web:80" 2500ms
+          10.0.0.1:41234 [05/Jan/2027:03:00:00.123] web api/s1 0/0/1/2499/2500 %d 217 - - ---- 1/1/0/0/3 0/0 "GET /a HTTP/1.1"
+          [2027-01-05T03:00:00.310Z] "GET /a HTTP/1.1" %d - 154 0 2500 2499 "10.0.35.28" "curl" "cc21d9b0" "web" "10.0.2.1:80"
+          level=error msg="Request Completed" method=GET path=/a status=%d duration=2.5s
+          2027/01/05 03:00:00 ERROR request method=GET path=/a status=%d latency=2.5s
+          """)
   void anAccessLineHasADurationAndIsNoErrorAtAnyLevel(String form) {
     Stream.of(500, 200, 200).forEach(status -> write(0, form.replace("%d", status.toString())));
 

@@ -24,11 +24,10 @@ final class PodNamesTest {
 
   @Test
   void anOwnerHasItsOwnPodsAndNoneOfANeighbour() {
-    PODS.forEach(
-        (owner, pod) ->
-            assertThat(PODS.values().stream().filter(PodNames.of(owner)::include))
-                .as(owner)
-                .containsExactly(pod));
+    PODS.forEach((owner, pod) ->
+        assertThat(PODS.values().stream().filter(PodNames.of(owner)::include))
+            .as(owner)
+            .containsExactly(pod));
   }
 
   @Test

@@ -113,10 +113,8 @@ public final class DrillFile {
     } else if (placed.size() == written.size()) {
       early.stream()
           .filter(one -> !(one.inject() instanceof Inject.Fault))
-          .forEach(
-              one ->
-                  wrong(
-                      one.place(), Text.of("inject.too-early"), Text.of("inject.too-early.hint")));
+          .forEach(one ->
+              wrong(one.place(), Text.of("inject.too-early"), Text.of("inject.too-early.hint")));
     }
     return placed.stream().map(Placed::inject).toList();
   }
@@ -138,16 +136,14 @@ public final class DrillFile {
     return switch (kinds.getFirst()) {
       case "fault" ->
           in.mapping("fault")
-              .map(
-                  fault ->
-                      whole(
-                          fault,
-                          it ->
-                              new Inject.Fault(
-                                  at,
-                                  start(it),
-                                  it.mapping("restore")
-                                      .map(restore -> whole(restore, this::start)))));
+              .map(fault ->
+                  whole(
+                      fault,
+                      it ->
+                          new Inject.Fault(
+                              at,
+                              start(it),
+                              it.mapping("restore").map(restore -> whole(restore, this::start)))));
       case "logs" -> in.mapping("logs").map(logs -> whole(logs, it -> logs(at, it)));
       case "alert" -> in.mapping("alert").map(alert -> whole(alert, it -> alert(at, it)));
       case "sign" -> Optional.of(new Inject.Sign(at, text(in, "sign", TEXT)));

@@ -53,11 +53,10 @@ public record DrillScenario(
   public List<String> targets() {
     Stream<String> ofFaults =
         injects.stream()
-            .flatMap(
-                inject ->
-                    inject instanceof Inject.Fault fault
-                        ? fault.starts()
-                        : Stream.<Inject.Start>empty())
+            .flatMap(inject ->
+                inject instanceof Inject.Fault fault
+                    ? fault.starts()
+                    : Stream.<Inject.Start>empty())
             .map(Inject.Start::target);
     return Stream.concat(Stream.of(target), ofFaults).distinct().toList();
   }

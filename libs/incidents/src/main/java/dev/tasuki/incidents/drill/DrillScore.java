@@ -131,17 +131,15 @@ public record DrillScore(int total, List<Item> items) {
           .flatMap(Bookkeeping::realChanges)
           .map(RunChange::at)
           .min(Comparator.naturalOrder())
-          .flatMap(
-              first ->
-                  item(
-                      "evidence",
-                      10,
-                      entries(Kind.ATTACHED).anyMatch(it -> !it.at().isAfter(first))
-                          || view.runs().stream()
-                              .anyMatch(
-                                  run ->
-                                      !run.started().isAfter(first) && !run.evidence().isEmpty()),
-                      false));
+          .flatMap(first ->
+              item(
+                  "evidence",
+                  10,
+                  entries(Kind.ATTACHED).anyMatch(it -> !it.at().isAfter(first))
+                      || view.runs().stream()
+                          .anyMatch(
+                              run -> !run.started().isAfter(first) && !run.evidence().isEmpty()),
+                  false));
     }
 
     Optional<Item> approvals() {
@@ -157,11 +155,10 @@ public record DrillScore(int total, List<Item> items) {
 
     private boolean absent(GivenAnswer answer) {
       return played.stream()
-          .anyMatch(
-              inject ->
-                  inject instanceof Inject.Absence away
-                      && away.person().equals(answer.person())
-                      && !answer.at().isBefore(moment(inject)));
+          .anyMatch(inject ->
+              inject instanceof Inject.Absence away
+                  && away.person().equals(answer.person())
+                  && !answer.at().isBefore(moment(inject)));
     }
 
     Optional<Item> statusUpdates() {

@@ -82,10 +82,9 @@ public final class DrillText {
     List<DrillProgress> earlier =
         drills.stream()
             .skip(1)
-            .filter(
-                it ->
-                    it.score().isPresent()
-                        && it.ending().filter(end -> end.why().playedOut()).isPresent())
+            .filter(it ->
+                it.score().isPresent()
+                    && it.ending().filter(end -> end.why().playedOut()).isPresent())
             .toList();
     return earlier.stream()
         .filter(it -> it.scenario().equals(drills.getFirst().scenario()))
@@ -100,27 +99,25 @@ public final class DrillText {
     return Wording.all(
         Stream.of(words.text("incidents.drill.total", score.total())),
         last.stream()
-            .map(
-                it ->
-                    words.text(
-                        "incidents.drill.total.last",
-                        it.score().orElseThrow().total(),
-                        it.scenario(),
-                        it.started())),
+            .map(it ->
+                words.text(
+                    "incidents.drill.total.last",
+                    it.score().orElseThrow().total(),
+                    it.scenario(),
+                    it.started())),
         score.items().stream()
-            .map(
-                item -> {
-                  String line =
-                      words.text(
-                          "incidents.drill.item",
-                          words.text("incidents.drill.item." + item.name()),
-                          item.points(),
-                          item.possible());
-                  return before.stream()
-                      .filter(it -> it.name().equals(item.name()))
-                      .findFirst()
-                      .map(it -> words.text("incidents.drill.item.last", line, it.points()))
-                      .orElse(line);
-                }));
+            .map(item -> {
+              String line =
+                  words.text(
+                      "incidents.drill.item",
+                      words.text("incidents.drill.item." + item.name()),
+                      item.points(),
+                      item.possible());
+              return before.stream()
+                  .filter(it -> it.name().equals(item.name()))
+                  .findFirst()
+                  .map(it -> words.text("incidents.drill.item.last", line, it.points()))
+                  .orElse(line);
+            }));
   }
 }

@@ -278,10 +278,9 @@ public record IncidentRun(
         last(run.answers()).stream().map(IncidentRun::cut).toList(),
         last(run.results().evidence()),
         Optional.of(true)
-            .filter(
-                _ ->
-                    StartRecord.diagnosesUnattended(
-                        run.start().mode(), run.start().requester(), run.start().triage())),
+            .filter(_ ->
+                StartRecord.diagnosesUnattended(
+                    run.start().mode(), run.start().requester(), run.start().triage())),
         run.results().verified(),
         now,
         IncidentFinding.of(run),
@@ -357,20 +356,19 @@ public record IncidentRun(
     List<RunChange> recent = last(run.changes());
     return Stream.concat(
             failedRollbacks.stream().filter(it -> !recent.contains(it)), recent.stream())
-        .map(
-            it ->
-                new RunChange(
-                    it.path(),
-                    it.action(),
-                    cut(it.what()),
-                    it.certain(),
-                    it.undo(),
-                    it.approvedBy(),
-                    it.at(),
-                    it.cleanUp().map(last -> new CleanUp(cut(last.what()), last.done())),
-                    List.of(),
-                    List.of(),
-                    it.tries().stream().skip(Math.max(0, it.tries().size() - 1)).toList()))
+        .map(it ->
+            new RunChange(
+                it.path(),
+                it.action(),
+                cut(it.what()),
+                it.certain(),
+                it.undo(),
+                it.approvedBy(),
+                it.at(),
+                it.cleanUp().map(last -> new CleanUp(cut(last.what()), last.done())),
+                List.of(),
+                List.of(),
+                it.tries().stream().skip(Math.max(0, it.tries().size() - 1)).toList()))
         .toList();
   }
 

@@ -222,16 +222,15 @@ public record IncidentView(
   private IncidentView asAt(int last) {
     List<Prevention> then =
         prevention.stream()
-            .map(
-                it ->
-                    new Prevention(
-                        it.number(),
-                        it.what(),
-                        it.owner(),
-                        it.due(),
-                        later(last, IncidentEntry.Kind.TODO_TICKET, it) ? "" : it.ticket(),
-                        it.added(),
-                        it.done().filter(_ -> !later(last, IncidentEntry.Kind.TODO_DONE, it))))
+            .map(it ->
+                new Prevention(
+                    it.number(),
+                    it.what(),
+                    it.owner(),
+                    it.due(),
+                    later(last, IncidentEntry.Kind.TODO_TICKET, it) ? "" : it.ticket(),
+                    it.added(),
+                    it.done().filter(_ -> !later(last, IncidentEntry.Kind.TODO_DONE, it))))
             .toList();
     return with(
         runs, then, obstacles, last, log.stream().filter(it -> it.number() <= last).toList());

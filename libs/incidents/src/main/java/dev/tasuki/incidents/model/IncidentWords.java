@@ -49,13 +49,12 @@ public final class IncidentWords {
       return Text.of("log.drill-control").in(language);
     }
     return IncidentRecord.runOf(by)
-        .map(
-            id ->
-                runs.stream()
-                    .filter(run -> run.id().equals(id))
-                    .map(run -> Text.of("log.quoted", run.title()).in(language))
-                    .findFirst()
-                    .orElse(id.split(":", -1)[0]))
+        .map(id ->
+            runs.stream()
+                .filter(run -> run.id().equals(id))
+                .map(run -> Text.of("log.quoted", run.title()).in(language))
+                .findFirst()
+                .orElse(id.split(":", -1)[0]))
         .orElse(by.isEmpty() ? "Tasuki" : by);
   }
 
@@ -93,9 +92,8 @@ public final class IncidentWords {
         entry.kind() == Kind.RUN_ANSWERED
             ? entry
                 .detail()
-                .edited(
-                    (_, index, part) ->
-                        index == 1 && part.isLiteral() ? titles.name(part.english()) : part)
+                .edited((_, index, part) ->
+                    index == 1 && part.isLiteral() ? titles.name(part.english()) : part)
             : titles.in(entry.detail());
     if (detail.isUnkeyed() && !SAID_BY_TASUKI.contains(entry.kind())) {
       return entry.text();
@@ -127,17 +125,16 @@ public final class IncidentWords {
         notice
             .entry()
             .map(entry -> posted(entry, view.runs(), language))
-            .orElseGet(
-                () ->
-                    with(
-                        Text.of(
-                                "log.notice." + notice.kind().word(),
-                                view.opening().title(),
-                                notice.subject(),
-                                due,
-                                view.id())
-                            .in(language),
-                        notice.text()));
+            .orElseGet(() ->
+                with(
+                    Text.of(
+                            "log.notice." + notice.kind().word(),
+                            view.opening().title(),
+                            notice.subject(),
+                            due,
+                            view.id())
+                        .in(language),
+                    notice.text()));
     return (view.opening().drill() ? Text.of("log.training").in(language) + " " : "")
         + view.id()
         + " "
@@ -163,10 +160,8 @@ public final class IncidentWords {
               run.map(it -> Text.of("obstacle.run.titled", it.title(), it.target(), it.id()))
                   .orElse(Text.of("obstacle.run", obstacle.id()));
           case DEBT ->
-              run.map(
-                      it ->
-                          Text.of(
-                              "obstacle.rollback.titled", obstacle.id(), it.title(), it.target()))
+              run.map(it ->
+                      Text.of("obstacle.rollback.titled", obstacle.id(), it.title(), it.target()))
                   .orElse(Text.of("obstacle.rollback", obstacle.id(), obstacle.run()));
           case LEFTOVER -> Text.of("obstacle.cleanup-item", obstacle.id());
           case DUTY -> Text.of("obstacle.duty", obstacle.id());

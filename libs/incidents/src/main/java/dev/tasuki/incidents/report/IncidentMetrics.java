@@ -119,21 +119,17 @@ public record IncidentMetrics(
     for (IncidentView incident : incidents) {
       ResponseTimes.of(incident)
           .byName()
-          .forEach(
-              (name, time) ->
-                  known
-                      .computeIfAbsent(name, _ -> new ArrayList<>())
-                      .addAll(time.stream().toList()));
+          .forEach((name, time) ->
+              known.computeIfAbsent(name, _ -> new ArrayList<>()).addAll(time.stream().toList()));
     }
     return known.entrySet().stream()
         .filter(it -> !it.getValue().isEmpty())
-        .map(
-            it ->
-                new Spread(
-                    it.getKey(),
-                    it.getValue().size(),
-                    rank(it.getValue(), 50),
-                    rank(it.getValue(), 90)))
+        .map(it ->
+            new Spread(
+                it.getKey(),
+                it.getValue().size(),
+                rank(it.getValue(), 50),
+                rank(it.getValue(), 90)))
         .toList();
   }
 

@@ -176,29 +176,26 @@ public record IncidentReport(
   static List<Command> commanders(IncidentView view) {
     List<IncidentEntry> taken = entries(view, Kind.COMMAND_TAKEN).toList();
     return IntStream.range(0, taken.size())
-        .mapToObj(
-            i ->
-                new Command(
-                    taken.get(i).by(),
-                    taken.get(i).at(),
-                    i + 1 < taken.size()
-                        ? Optional.of(taken.get(i + 1).at())
-                        : view.closed().map(IncidentView.Said::at)))
+        .mapToObj(i ->
+            new Command(
+                taken.get(i).by(),
+                taken.get(i).at(),
+                i + 1 < taken.size()
+                    ? Optional.of(taken.get(i + 1).at())
+                    : view.closed().map(IncidentView.Said::at)))
         .toList();
   }
 
   private static List<Evidence> evidence(IncidentView view) {
     return Stream.concat(
             view.runs().stream()
-                .flatMap(
-                    run ->
-                        run.evidence().stream()
-                            .map(
-                                it ->
-                                    new Evidence(
-                                        it.title().isEmpty() ? it.path() : it.title(),
-                                        it.digest(),
-                                        run.id()))),
+                .flatMap(run ->
+                    run.evidence().stream()
+                        .map(it ->
+                            new Evidence(
+                                it.title().isEmpty() ? it.path() : it.title(),
+                                it.digest(),
+                                run.id()))),
             entries(view, Kind.ATTACHED).map(it -> new Evidence(it.text(), it.subject(), it.by())))
         .toList();
   }

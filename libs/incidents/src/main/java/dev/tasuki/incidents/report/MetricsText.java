@@ -42,42 +42,39 @@ public final class MetricsText {
         words.section(
             "incidents.figures.runbooks",
             metrics.runbooks().stream()
-                .map(
-                    it ->
-                        words.text(
-                            "incidents.figures.runbook",
-                            it.runbook(),
-                            it.runs(),
-                            it.executions(),
-                            it.succeeded(),
-                            it.undone()))));
+                .map(it ->
+                    words.text(
+                        "incidents.figures.runbook",
+                        it.runbook(),
+                        it.runs(),
+                        it.executions(),
+                        it.succeeded(),
+                        it.undone()))));
     sections.add(
         words.section(
             "incidents.figures.people",
             metrics.people().stream()
-                .map(
-                    it ->
-                        words.text(
-                            "incidents.figures.person",
-                            it.person(),
-                            it.incidents(),
-                            it.inCommand(),
-                            it.callsAnswered(),
-                            it.atNight(),
-                            it.decisions()))));
+                .map(it ->
+                    words.text(
+                        "incidents.figures.person",
+                        it.person(),
+                        it.incidents(),
+                        it.inCommand(),
+                        it.callsAnswered(),
+                        it.atNight(),
+                        it.decisions()))));
     return new IncidentText(
         words.text("incidents.figures.headline", metrics.from(), metrics.until()), sections);
   }
 
   private static Stream<String> times(List<Spread> times, Wording words) {
     return times.stream()
-        .map(
-            it ->
-                words.text(
-                    "incidents.figures.time",
-                    words.text("incidents.time." + it.name()),
-                    it.median(),
-                    it.p90(),
-                    it.incidents()));
+        .map(it ->
+            words.text(
+                "incidents.figures.time",
+                words.text("incidents.time." + it.name()),
+                it.median(),
+                it.p90(),
+                it.incidents()));
   }
 }

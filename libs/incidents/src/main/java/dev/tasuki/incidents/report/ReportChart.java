@@ -45,17 +45,16 @@ public record ReportChart(SeriesChart series, String period, String legend, Stri
             .map(it -> it.in(language))
             .orElse(words.text("incidents.chart.unmeasured"));
     return SeriesChart.of(finding.series().orElseThrow(), changes, language)
-        .map(
-            series ->
-                new ReportChart(
-                    series,
-                    words.text(
-                        "incidents.chart.period",
-                        words.shortTime(series.from()),
-                        words.shortTime(series.until()),
-                        series.last()),
-                    legend(series, words),
-                    recovery));
+        .map(series ->
+            new ReportChart(
+                series,
+                words.text(
+                    "incidents.chart.period",
+                    words.shortTime(series.from()),
+                    words.shortTime(series.until()),
+                    series.last()),
+                legend(series, words),
+                recovery));
   }
 
   private static String legend(SeriesChart series, Wording words) {

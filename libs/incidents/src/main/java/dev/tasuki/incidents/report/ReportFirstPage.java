@@ -92,11 +92,10 @@ record ReportFirstPage(IncidentReport report, Wording words) {
     List<String> authors =
         report.course().stream()
             .filter(entry -> entry.kind() == Kind.FIELD)
-            .flatMap(
-                entry ->
-                    IncidentRecord.runOf(entry.by())
-                        .map(this::answeredIn)
-                        .orElse(Stream.of(entry.by())))
+            .flatMap(entry ->
+                IncidentRecord.runOf(entry.by())
+                    .map(this::answeredIn)
+                    .orElse(Stream.of(entry.by())))
             .distinct()
             .toList();
     return authors.isEmpty() ? unknown() : words.text("incidents.plain", authors);
@@ -135,14 +134,11 @@ record ReportFirstPage(IncidentReport report, Wording words) {
 
   private Stream<String> times() {
     return report.timeTaken().byName().entrySet().stream()
-        .map(
-            it ->
-                words.text(
-                    "incidents.report.time",
-                    words.text("incidents.time." + it.getKey()),
-                    it.getValue()
-                        .map(span -> words.text("incidents.plain", span))
-                        .orElse(unknown())));
+        .map(it ->
+            words.text(
+                "incidents.report.time",
+                words.text("incidents.time." + it.getKey()),
+                it.getValue().map(span -> words.text("incidents.plain", span)).orElse(unknown())));
   }
 
   /** Approvers that several changes all share are named once. */
@@ -164,17 +160,14 @@ record ReportFirstPage(IncidentReport report, Wording words) {
         .sorted(
             Comparator.comparing(
                 it -> !it.fate().stands() && it.fate() != ReportedChange.Fate.UNKNOWN))
-        .map(
-            it -> {
-              String line =
-                  words.text("incidents.report.tag." + tag(it.fate()), it.title(report.recovery()));
-              return withApprovers && !it.approvedBy().isEmpty()
-                  ? words.text(
-                      "incidents.noted",
-                      line,
-                      words.text("incidents.change.approved", it.approvedBy()))
-                  : line;
-            });
+        .map(it -> {
+          String line =
+              words.text("incidents.report.tag." + tag(it.fate()), it.title(report.recovery()));
+          return withApprovers && !it.approvedBy().isEmpty()
+              ? words.text(
+                  "incidents.noted", line, words.text("incidents.change.approved", it.approvedBy()))
+              : line;
+        });
   }
 
   private static String tag(ReportedChange.Fate fate) {

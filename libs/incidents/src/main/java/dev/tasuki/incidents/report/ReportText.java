@@ -72,10 +72,9 @@ public final class ReportText {
         words.section(
             "incidents.report.review",
             IncidentReport.REVIEW.stream()
-                .flatMap(
-                    name ->
-                        words.ifAny(
-                            "incidents.report." + name, report.review().getOrDefault(name, "")))),
+                .flatMap(name ->
+                    words.ifAny(
+                        "incidents.report." + name, report.review().getOrDefault(name, "")))),
         words.section(
             "incidents.runs",
             report.recovery().stream()
@@ -84,13 +83,12 @@ public final class ReportText {
         words.section(
             "incidents.report.evidence.all",
             report.evidence().stream()
-                .map(
-                    it ->
-                        words.text(
-                            "incidents.report.evidence.line",
-                            it.title(),
-                            it.reference(),
-                            keeper(it.by())))),
+                .map(it ->
+                    words.text(
+                        "incidents.report.evidence.line",
+                        it.title(),
+                        it.reference(),
+                        keeper(it.by())))),
         words.section(
             "incidents.duties", report.reports().duties().stream().map(words::notification)),
         field("log", course()));
@@ -137,13 +135,11 @@ public final class ReportText {
     Stream<String> settled =
         report.course().stream()
             .filter(it -> it.kind() == Kind.SETTLED)
-            .filter(
-                it ->
-                    report.changes().stream()
-                        .noneMatch(
-                            change ->
-                                change.fate() == ReportedChange.Fate.SETTLED
-                                    && change.isNamed(it.subject())))
+            .filter(it ->
+                report.changes().stream()
+                    .noneMatch(change ->
+                        change.fate() == ReportedChange.Fate.SETTLED
+                            && change.isNamed(it.subject())))
             .map(it -> words.text("incidents.report.found", it.subject(), it.by(), it.text()));
     return Wording.all(
         report.changes().stream().map(this::change),
@@ -175,28 +171,20 @@ public final class ReportText {
         Stream.of(
             report
                 .signature()
-                .map(
-                    it ->
-                        words.text(
-                            "incidents.report.signed",
-                            it.by(),
-                            it.at(),
-                            it.revision(),
-                            it.digest()))
+                .map(it ->
+                    words.text(
+                        "incidents.report.signed", it.by(), it.at(), it.revision(), it.digest()))
                 .orElse(words.text("incidents.report.draft", report.revision())),
             words.text("incidents.report.zone", words.zone(report.detected()))),
         report.course().stream()
             .filter(it -> it.kind() == Kind.COMMAND_ASSIGNED)
             .map(it -> words.text("incidents.report.commander.unconfirmed", it.subject(), it.at())),
         report.commanders().stream()
-            .map(
-                it ->
-                    it.until()
-                        .map(
-                            until ->
-                                words.text(
-                                    "incidents.report.commander", it.person(), it.from(), until))
-                        .orElse(words.text("incidents.commander", it.person(), it.from()))),
+            .map(it ->
+                it.until()
+                    .map(until ->
+                        words.text("incidents.report.commander", it.person(), it.from(), until))
+                    .orElse(words.text("incidents.commander", it.person(), it.from()))),
         report.links().entrySet().stream().map(link -> link.getKey() + ": " + link.getValue()));
   }
 

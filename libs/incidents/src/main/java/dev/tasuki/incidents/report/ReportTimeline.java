@@ -91,9 +91,7 @@ record ReportTimeline(IncidentReport report, Wording words) {
         run.endedBadly() ? words.text("incidents.timeline.unsuccessful") : words.state(run);
     return Bookkeeping.realChanges(run)
         .findFirst()
-        .map(
-            first ->
-                new Line(
-                    first.at(), 2, words.text("incidents.timeline.run", words.title(run), state)));
+        .map(first ->
+            new Line(first.at(), 2, words.text("incidents.timeline.run", words.title(run), state)));
   }
 }

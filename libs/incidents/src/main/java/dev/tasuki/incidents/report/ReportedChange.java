@@ -123,11 +123,10 @@ public record ReportedChange(
   static List<ReportedChange> of(IncidentView view) {
     return Stream.concat(
             view.runs().stream()
-                .flatMap(
-                    run ->
-                        Bookkeeping.realChanges(run)
-                            .filter(change -> !toldByChild(view, run, change))
-                            .map(change -> of(view, run, change))),
+                .flatMap(run ->
+                    Bookkeeping.realChanges(run)
+                        .filter(change -> !toldByChild(view, run, change))
+                        .map(change -> of(view, run, change))),
             onlyInTheLog(view))
         .sorted(Comparator.comparing(ReportedChange::at))
         .toList();
@@ -164,10 +163,9 @@ public record ReportedChange(
         change.undo() == UndoState.DEBT || !change.certain() || WATCHED.contains(change.action());
     return IncidentReport.entries(view, Kind.SETTLED)
         .filter(it -> !it.at().isBefore(change.at()) && !isOpen(view, run, change))
-        .filter(
-            it ->
-                it.subject().equals(cleanupItem(run, change))
-                    || (loose && it.subject().equals(change.what())))
+        .filter(it ->
+            it.subject().equals(cleanupItem(run, change))
+                || (loose && it.subject().equals(change.what())))
         .reduce((_, last) -> last);
   }
 
@@ -216,26 +214,22 @@ public record ReportedChange(
   /** A very long incident forgets what its early runs did; its log may still have it. */
   private static Stream<ReportedChange> onlyInTheLog(IncidentView view) {
     return IncidentReport.entries(view, Kind.RUN_CHANGED)
-        .filter(
-            entry ->
-                view.runs().stream()
-                    .noneMatch(run -> run.id().equals(entry.subject()) && !run.changes().isEmpty()))
-        .map(
-            entry ->
-                new ReportedChange(
-                    entry.at(),
-                    entry.text(),
-                    IncidentRun.starting(entry.subject(), "", entry.at()).target(),
-                    entry.subject(),
-                    List.of(),
-                    IncidentReport.entries(view, Kind.RUN_UNDONE)
-                            .anyMatch(
-                                it ->
-                                    it.subject().equals(entry.subject())
-                                        && it.text().equals(entry.text()))
-                        ? Fate.UNDONE
-                        : Fate.UNKNOWN,
-                    "",
-                    ""));
+        .filter(entry ->
+            view.runs().stream()
+                .noneMatch(run -> run.id().equals(entry.subject()) && !run.changes().isEmpty()))
+        .map(entry ->
+            new ReportedChange(
+                entry.at(),
+                entry.text(),
+                IncidentRun.starting(entry.subject(), "", entry.at()).target(),
+                entry.subject(),
+                List.of(),
+                IncidentReport.entries(view, Kind.RUN_UNDONE)
+                        .anyMatch(it ->
+                            it.subject().equals(entry.subject()) && it.text().equals(entry.text()))
+                    ? Fate.UNDONE
+                    : Fate.UNKNOWN,
+                "",
+                ""));
   }
 }

@@ -112,16 +112,15 @@ public record IncidentRules(
             new Row("appi-prompt", "personal-data", 3),
             new Row("gdpr", "eu-personal-data", 3),
             new Row("pci-dss", "card-data", 1))
-        .map(
-            row ->
-                new NotificationRule(
-                    row.name(),
-                    row.trigger(),
-                    Text.of("log.recipient." + row.name()).english(),
-                    Text.of("log.recipient." + row.name()).in(Locale.JAPANESE),
-                    Duration.ofDays(row.days()),
-                    "",
-                    calendarOf(row.name())))
+        .map(row ->
+            new NotificationRule(
+                row.name(),
+                row.trigger(),
+                Text.of("log.recipient." + row.name()).english(),
+                Text.of("log.recipient." + row.name()).in(Locale.JAPANESE),
+                Duration.ofDays(row.days()),
+                "",
+                calendarOf(row.name())))
         .toList();
   }
 

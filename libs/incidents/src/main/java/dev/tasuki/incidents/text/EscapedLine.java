@@ -31,11 +31,8 @@ final class EscapedLine {
   static String of(String line) {
     return EITHER
         .matcher(line)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    found.group("address") == null
-                        ? "\\" + found.group()
-                        : "`" + found.group() + "`"));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                found.group("address") == null ? "\\" + found.group() : "`" + found.group() + "`"));
   }
 }

@@ -60,14 +60,13 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
         Wording.all(
             Stream.of(
                 view.commander()
-                    .map(
-                        it ->
-                            words.text(
-                                view.unconfirmed()
-                                    ? "incidents.commander.unconfirmed"
-                                    : "incidents.commander",
-                                it.by(),
-                                it.at()))
+                    .map(it ->
+                        words.text(
+                            view.unconfirmed()
+                                ? "incidents.commander.unconfirmed"
+                                : "incidents.commander",
+                            it.by(),
+                            it.at()))
                     .orElse(words.text("incidents.commander.none"))),
             words.ifAny("incidents.deputy", view.deputy()),
             view.calls().stream()
@@ -86,23 +85,20 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
             words.ifAny("incidents.targets", String.join(", ", opening.targets())),
             words.ifAny("incidents.restricted", opening.restrictedTo()),
             view.closed().stream()
-                .map(
-                    it ->
-                        Wording.with(
-                            words.text("incidents.closed", it.by(), it.at()), it.text()))));
+                .map(it ->
+                    Wording.with(words.text("incidents.closed", it.by(), it.at()), it.text()))));
   }
 
   Section suspected() {
     return words.section(
         "incidents.suspected",
         SuspectedCause.of(view, words.language()).stream()
-            .map(
-                it ->
-                    words.text(
-                        "incidents.suspected.line",
-                        words.local(it.text()),
-                        words.title(it.run()),
-                        it.run().id())));
+            .map(it ->
+                words.text(
+                    "incidents.suspected.line",
+                    words.local(it.text()),
+                    words.title(it.run()),
+                    it.run().id())));
   }
 
   Section handOver() {
@@ -138,17 +134,15 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
     return words.section(
         "incidents.waiting",
         view.runs().stream()
-            .flatMap(
-                run ->
-                    run.waits().stream()
-                        .map(
-                            asked ->
-                                words.text(
-                                    "incidents.waiting." + asked.kind(),
-                                    words.title(run),
-                                    run.titles().in(asked.prompt()),
-                                    asked.who(),
-                                    asked.since()))));
+            .flatMap(run ->
+                run.waits().stream()
+                    .map(asked ->
+                        words.text(
+                            "incidents.waiting." + asked.kind(),
+                            words.title(run),
+                            run.titles().in(asked.prompt()),
+                            asked.who(),
+                            asked.since()))));
   }
 
   private Section runs() {
@@ -179,11 +173,10 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
         "incidents.closing",
         Wording.all(
             view.obstacles().stream()
-                .filter(
-                    it ->
-                        !view.phase().active()
-                            || it.cause() == IncidentView.Cause.DEBT
-                            || it.cause() == IncidentView.Cause.LEFTOVER)
+                .filter(it ->
+                    !view.phase().active()
+                        || it.cause() == IncidentView.Cause.DEBT
+                        || it.cause() == IncidentView.Cause.LEFTOVER)
                 .map(it -> IncidentWords.obstacle(it, view.runs()).in(words.language())),
             words.missing(view.missingFields()),
             view.signature().stream()

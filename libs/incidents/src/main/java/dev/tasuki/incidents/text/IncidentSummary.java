@@ -50,11 +50,10 @@ public final class IncidentSummary {
             words.section(
                 "incidents.summary.cause",
                 Stream.of("cause", "scope")
-                    .flatMap(
-                        name ->
-                            words.ifAny(
-                                "incidents.summary." + name + ".line",
-                                view.fields().getOrDefault(name, "")))),
+                    .flatMap(name ->
+                        words.ifAny(
+                            "incidents.summary." + name + ".line",
+                            view.fields().getOrDefault(name, "")))),
             latest(view, words, "incidents.summary.known", KNOWN),
             latest(view, words, "incidents.summary.decided", DECIDED),
             latest(view, words, "incidents.summary.changed", CHANGED),

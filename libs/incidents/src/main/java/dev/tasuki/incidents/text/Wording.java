@@ -157,11 +157,10 @@ public final class Wording {
    */
   static Optional<IncidentRun> endedBy(IncidentEntry entry, List<IncidentRun> runs) {
     return runs.stream()
-        .filter(
-            run ->
-                entry.kind() == IncidentEntry.Kind.RUN_ENDED
-                    && run.id().equals(entry.subject())
-                    && run.nowText().english().equals(entry.detail().english()))
+        .filter(run ->
+            entry.kind() == IncidentEntry.Kind.RUN_ENDED
+                && run.id().equals(entry.subject())
+                && run.nowText().english().equals(entry.detail().english()))
         .findFirst();
   }
 
@@ -215,18 +214,17 @@ public final class Wording {
             clock.deadline());
     return clock
         .answered()
-        .map(
-            said ->
-                text(
-                    clock.waived()
-                        ? "incidents.duty.waived"
-                        : said.at().isAfter(clock.deadline())
-                            ? "incidents.duty.late"
-                            : "incidents.duty.made",
-                    what,
-                    said.by(),
-                    said.at(),
-                    said.text()))
+        .map(said ->
+            text(
+                clock.waived()
+                    ? "incidents.duty.waived"
+                    : said.at().isAfter(clock.deadline())
+                        ? "incidents.duty.late"
+                        : "incidents.duty.made",
+                what,
+                said.by(),
+                said.at(),
+                said.text()))
         .orElseGet(() -> text("incidents.duty.open", what));
   }
 

@@ -49,10 +49,10 @@ class DrillFileTest {
     String text =
         HEAD
             + """
-        injects:
-          - { at: 5m, alert: { title: x } }
-          - { at: 1m, fault: { runbook: r, target: u, restore: { runbook: s, target: v } } }
-        """;
+            injects:
+              - { at: 5m, alert: { title: x } }
+              - { at: 1m, fault: { runbook: r, target: u, restore: { runbook: s, target: v } } }
+            """;
     DrillScenario scenario =
         DrillFile.read(new SourceText("s.yaml", text), new Problems()).orElseThrow();
     assertThat(scenario.injects().getFirst()).isInstanceOf(Inject.Fault.class);
@@ -82,15 +82,15 @@ class DrillFileTest {
     assertThat(
             told(
                 """
-            drill: a
-            target: t
-            abort-word: no
-            duration: 5h
-            injects:
-              - { at: 6h, sign: "" }
-              - { at: 1m, sign: a, press: b }
-              - { at: 1m, alert: { title: x, color: red } }
-            """))
+                drill: a
+                target: t
+                abort-word: no
+                duration: 5h
+                injects:
+                  - { at: 6h, sign: "" }
+                  - { at: 1m, sign: a, press: b }
+                  - { at: 1m, alert: { title: x, color: red } }
+                """))
         .containsExactly(
             "3: abort-word is out of bounds",
             "4: duration is out of bounds",

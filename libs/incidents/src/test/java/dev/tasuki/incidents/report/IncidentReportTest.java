@@ -302,12 +302,11 @@ class IncidentReportTest {
   @Test
   void aChangeThatIsNotVerifiedDoesNotCountAsASuccess() {
     SimulatedNight night = SimulatedNight.whole();
-    night.runs.replaceAll(
-        run -> {
-          SortedMap<String, Object> json = Json.tree(run);
-          json.put("verified", false);
-          return Json.convert(json, IncidentRun.class).brief();
-        });
+    night.runs.replaceAll(run -> {
+      SortedMap<String, Object> json = Json.tree(run);
+      json.put("verified", false);
+      return Json.convert(json, IncidentRun.class).brief();
+    });
 
     assertThat(
             IncidentMetrics.of(List.of(night.view()), minute(0), minute(1), minute(20_000), TOKYO)

@@ -10,10 +10,9 @@ final class BookkeepingTest {
   @Test
   void theShippedActionsThatRecordOrNotifyAreAllListed() {
     assertThat(StandardCatalogue.get().all().stream().map(ActionContract::name))
-        .allMatch(
-            name ->
-                Bookkeeping.is(name)
-                    == name.matches("(incident|ticket|people|slack|pager|mail|phone)\\..*"));
+        .allMatch(name ->
+            Bookkeeping.is(name)
+                == name.matches("(incident|ticket|people|slack|pager|mail|phone)\\..*"));
   }
 
   @Test

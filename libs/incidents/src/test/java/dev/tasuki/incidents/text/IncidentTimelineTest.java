@@ -155,14 +155,13 @@ final class IncidentTimelineTest {
                 ordered,
                 Kind.RUN_CHANGED,
                 Text.unkeyed(path)))
-        .allSatisfy(
-            (kind, text) -> {
-              IncidentEntry entry =
-                  new IncidentEntry(1, minute(1), kind, "ben", id, text.english(), text);
-              assertThat(IncidentWords.entry(entry, List.of(run), Locale.JAPANESE))
-                  .contains("Pod を再起動")
-                  .doesNotContain(path);
-            });
+        .allSatisfy((kind, text) -> {
+          IncidentEntry entry =
+              new IncidentEntry(1, minute(1), kind, "ben", id, text.english(), text);
+          assertThat(IncidentWords.entry(entry, List.of(run), Locale.JAPANESE))
+              .contains("Pod を再起動")
+              .doesNotContain(path);
+        });
     assertThat(Json.tree(IncidentRun.starting(id, "ben", minute(0))))
         .doesNotContainKey("stepTitles");
   }

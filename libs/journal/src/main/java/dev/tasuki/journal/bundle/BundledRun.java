@@ -59,18 +59,16 @@ public record BundledRun(String firstRunId, Optional<Instant> started, Optional<
   /** An entry that does not name its run belongs to the one that started last before it. */
   private static String firstRunId(StoredEntry one, List<StoredEntry> starts) {
     return named(one)
-        .or(
-            () ->
-                starts.stream()
-                    .flatMap(start -> named(start).stream())
-                    .filter(id -> RunEntries.isEndOf(one.entry(), id))
-                    .findFirst())
-        .or(
-            () ->
-                starts.reversed().stream()
-                    .filter(start -> !isBefore(one, start))
-                    .findFirst()
-                    .flatMap(BundledRun::named))
+        .or(() ->
+            starts.stream()
+                .flatMap(start -> named(start).stream())
+                .filter(id -> RunEntries.isEndOf(one.entry(), id))
+                .findFirst())
+        .or(() ->
+            starts.reversed().stream()
+                .filter(start -> !isBefore(one, start))
+                .findFirst()
+                .flatMap(BundledRun::named))
         .orElse("");
   }
 

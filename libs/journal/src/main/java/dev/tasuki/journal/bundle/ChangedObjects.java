@@ -20,18 +20,15 @@ record ChangedObjects(List<StoredEntry> entries) {
     Optional<StoredEntry> intent =
         entries.reversed().stream()
             .filter(one -> one.entry().kind().equals("intent") && sameStep(one, change))
-            .filter(
-                one ->
-                    change.named("intent").isEmpty()
-                        ? one.number() <= change.number()
-                        : change.named("intent").contains(one.entry().id()))
+            .filter(one ->
+                change.named("intent").isEmpty()
+                    ? one.number() <= change.number()
+                    : change.named("intent").contains(one.entry().id()))
             .findFirst();
     return intent.stream()
-        .flatMap(
-            one ->
-                Stream.concat(
-                    effects(one),
-                    values("", one.entry().details().get("input")).limit(MOST_VALUES)))
+        .flatMap(one ->
+            Stream.concat(
+                effects(one), values("", one.entry().details().get("input")).limit(MOST_VALUES)))
         .toList();
   }
 
@@ -42,10 +39,8 @@ record ChangedObjects(List<StoredEntry> entries) {
 
   private Stream<String> effects(StoredEntry intent) {
     return entries.stream()
-        .filter(
-            one ->
-                one.entry().kind().equals("question")
-                    && one.entry().run().equals(intent.entry().run()))
+        .filter(one ->
+            one.entry().kind().equals("question") && one.entry().run().equals(intent.entry().run()))
         .map(one -> one.entry().details().getOrDefault("question", Map.of()))
         .filter(request -> field(request, "digest").anyMatch(intent.named("question")::contains))
         .limit(1)

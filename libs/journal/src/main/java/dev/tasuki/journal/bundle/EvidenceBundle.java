@@ -104,22 +104,20 @@ public record EvidenceBundle(SortedMap<String, byte[]> parts) {
     StringBuilder heads = new StringBuilder();
     List<String> lines = new ArrayList<>();
     ReadAhead.segments(store, rows.getFirst().segment(), rows.getLast().segment())
-        .forEach(
-            segment -> {
-              heads.append(segment.signed().text());
-              SignedHead.Head head = segment.signed().head();
-              List<String> own =
-                  IntStream.range(0, head.entries().size())
-                      .filter(
-                          at ->
-                              tags.contains(head.entries().get(at).run())
-                                  || untagged.contains(head.first() + at))
-                      .mapToObj(at -> head.entries().get(at).digest())
-                      .toList();
-              segment.lines().stream()
-                  .filter(line -> own.contains(Json.digestOfText(line)))
-                  .forEach(lines::add);
-            });
+        .forEach(segment -> {
+          heads.append(segment.signed().text());
+          SignedHead.Head head = segment.signed().head();
+          List<String> own =
+              IntStream.range(0, head.entries().size())
+                  .filter(at ->
+                      tags.contains(head.entries().get(at).run())
+                          || untagged.contains(head.first() + at))
+                  .mapToObj(at -> head.entries().get(at).digest())
+                  .toList();
+          segment.lines().stream()
+              .filter(line -> own.contains(Json.digestOfText(line)))
+              .forEach(lines::add);
+        });
     SortedMap<String, byte[]> parts = new TreeMap<>();
     parts.put(HEADS, heads.toString().getBytes(UTF_8));
     parts.put(ENTRIES, (String.join("\n", lines) + "\n").getBytes(UTF_8));

@@ -134,13 +134,12 @@ public record EvidenceCheck(
     (earlier ? released : EvidencePage.all(run, entries, EvidencePage.Layout.WITH_OBJECTS))
         .forEach((name, page) -> wanted.put(name, PayloadStore.digestOf(page)));
     Map<String, byte[]> rest = new TreeMap<>(bundle.parts());
-    wanted.forEach(
-        (name, digest) -> {
-          byte[] found = rest.remove(name);
-          if (found == null || !PayloadStore.digestOf(found).equals(digest)) {
-            flaws.add(missing(name));
-          }
-        });
+    wanted.forEach((name, digest) -> {
+      byte[] found = rest.remove(name);
+      if (found == null || !PayloadStore.digestOf(found).equals(digest)) {
+        flaws.add(missing(name));
+      }
+    });
     rest.keySet()
         .removeAll(Set.of(EvidenceBundle.HEADS, EvidenceBundle.ENTRIES, EvidenceBundle.INCIDENT));
     rest.keySet().forEach(name -> flaws.add(EvidenceBundle.foreign(name)));

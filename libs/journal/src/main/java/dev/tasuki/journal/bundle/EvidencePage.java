@@ -45,20 +45,20 @@ final class EvidencePage {
     this.language = language;
     page.append(
         """
-      <!doctype html>
-      <html lang="%1$s"><meta charset="utf-8">
-      <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-      <title>%2$s</title>
-      <style>
-      body { font: 15px/1.5 sans-serif; margin: 2em auto; max-width: 75em; padding: 0 1em }
-      table { border-collapse: collapse; width: 100%% }
-      th, td { border-top: 1px solid #ccc; padding: .4em .6em; text-align: left; vertical-align: top }
-      td:last-child { overflow-wrap: anywhere; width: 55%% }
-      ul { margin: 0; padding-left: 1.2em } summary { color: #555 }
-      </style>
-      <h1>%2$s</h1>
-      <p>%3$s</p>
-      """
+        <!doctype html>
+        <html lang="%1$s"><meta charset="utf-8">
+        <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+        <title>%2$s</title>
+        <style>
+        body { font: 15px/1.5 sans-serif; margin: 2em auto; max-width: 75em; padding: 0 1em }
+        table { border-collapse: collapse; width: 100%% }
+        th, td { border-top: 1px solid #ccc; padding: .4em .6em; text-align: left; vertical-align: top }
+        td:last-child { overflow-wrap: anywhere; width: 55%% }
+        ul { margin: 0; padding-left: 1.2em } summary { color: #555 }
+        </style>
+        <h1>%2$s</h1>
+        <p>%3$s</p>
+        """
             .formatted(
                 language.getLanguage(),
                 escaped(Text.of("evidence-page.title", run).in(language)),
@@ -89,11 +89,10 @@ final class EvidencePage {
     table(
         "evidence-page.changes",
         entries.stream()
-            .filter(
-                one ->
-                    OF_CHANGES.contains(one.entry().kind())
-                        || (one.entry().kind().equals("intent")
-                            && !answered.contains(one.entry().id())))
+            .filter(one ->
+                OF_CHANGES.contains(one.entry().kind())
+                    || (one.entry().kind().equals("intent")
+                        && !answered.contains(one.entry().id())))
             .toList(),
         false);
     table("evidence-page.all", entries, true);
@@ -120,13 +119,12 @@ final class EvidencePage {
       }
       if (withDetails) {
         EvidenceBundle.files(List.of(one))
-            .forEach(
-                digest ->
-                    page.append(
-                        " <a href=\"%s\">%s</a>"
-                            .formatted(
-                                JournalNames.file(digest),
-                                Text.of("evidence-page.file").in(language))));
+            .forEach(digest ->
+                page.append(
+                    " <a href=\"%s\">%s</a>"
+                        .formatted(
+                            JournalNames.file(digest),
+                            Text.of("evidence-page.file").in(language))));
         page.append("<details><summary>#").append(one.number()).append("</summary>");
         value(entry.details());
         page.append("</details>");
@@ -141,19 +139,17 @@ final class EvidencePage {
   private void value(@Nullable Object value) {
     if (value instanceof Map<?, ?> fields) {
       page.append("<ul>");
-      fields.forEach(
-          (name, field) -> {
-            page.append("<li><b>").append(escaped(String.valueOf(name))).append("</b> ");
-            value(field);
-          });
+      fields.forEach((name, field) -> {
+        page.append("<li><b>").append(escaped(String.valueOf(name))).append("</b> ");
+        value(field);
+      });
       page.append("</ul>");
     } else if (value instanceof List<?> items) {
       page.append("<ul>");
-      items.forEach(
-          item -> {
-            page.append("<li>");
-            value(item);
-          });
+      items.forEach(item -> {
+        page.append("<li>");
+        value(item);
+      });
       page.append("</ul>");
     } else {
       page.append(escaped(String.valueOf(value)));

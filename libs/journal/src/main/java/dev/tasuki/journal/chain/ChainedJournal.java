@@ -134,27 +134,17 @@ public final class ChainedJournal implements Journal {
   @Override
   public void catchUp() {
     end.last()
-        .ifPresent(
-            head -> {
-              String known = head.head().entries().getLast().id();
-              WaitingEntry again =
-                  queue(
-                      new JournalEntry(
-                          known,
-                          "",
-                          writer.clock().instant(),
-                          "",
-                          "",
-                          "",
-                          "",
-                          "",
-                          "",
-                          new TreeMap<>()),
-                      false);
-              if (!await(again.stored, System.nanoTime() + writer.patience().toNanos())) {
-                again.stored.cancel(false);
-              }
-            });
+        .ifPresent(head -> {
+          String known = head.head().entries().getLast().id();
+          WaitingEntry again =
+              queue(
+                  new JournalEntry(
+                      known, "", writer.clock().instant(), "", "", "", "", "", "", new TreeMap<>()),
+                  false);
+          if (!await(again.stored, System.nanoTime() + writer.patience().toNanos())) {
+            again.stored.cancel(false);
+          }
+        });
   }
 
   private boolean appended(List<JournalEntry> entries) {
@@ -253,10 +243,9 @@ public final class ChainedJournal implements Journal {
   }
 
   private Optional<Outage> away() {
-    return outage.or(
-        () ->
-            unanswered.filter(
-                work -> System.nanoTime() - work.sinceNanos() > writer.patience().toNanos()));
+    return outage.or(() ->
+        unanswered.filter(
+            work -> System.nanoTime() - work.sinceNanos() > writer.patience().toNanos()));
   }
 
   private void work() {

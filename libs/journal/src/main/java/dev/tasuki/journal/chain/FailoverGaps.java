@@ -59,10 +59,8 @@ public final class FailoverGaps {
     try (Stream<JournalRow> late =
         new JournalSearch(takeover.at, until, List.of("intent"), "", "", "", "").in(old)) {
       late.limit(MOST_CHANGES)
-          .forEach(
-              row ->
-                  gaps.add(
-                      Text.of("failover.gap.overlap", version, row.step(), row.run(), row.at())));
+          .forEach(row ->
+              gaps.add(Text.of("failover.gap.overlap", version, row.step(), row.run(), row.at())));
     }
     return gaps;
   }

@@ -61,12 +61,11 @@ final class JournalUpkeep {
   }
 
   private void logHead() {
-    unlogged.ifPresent(
-        head -> {
-          pins.accept(head.pin());
-          loggedNanos = nanos.getAsLong();
-          hasWritten = false;
-        });
+    unlogged.ifPresent(head -> {
+      pins.accept(head.pin());
+      loggedNanos = nanos.getAsLong();
+      hasWritten = false;
+    });
     unlogged = Optional.empty();
   }
 

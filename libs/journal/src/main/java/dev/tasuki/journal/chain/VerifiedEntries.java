@@ -32,8 +32,7 @@ public final class VerifiedEntries {
         .filter(stored -> stored.number() == row.number())
         .map(StoredEntry::entry)
         .findFirst()
-        .orElseThrow(
-            () ->
-                JournalSegment.damaged(Text.of("segment.bad-entry", row.number(), row.segment())));
+        .orElseThrow(() ->
+            JournalSegment.damaged(Text.of("segment.bad-entry", row.number(), row.segment())));
   }
 }

@@ -25,10 +25,9 @@ final class Buckets {
     at.accessKeyId()
         .ifPresentOrElse(
             id ->
-                client.credentialsProvider(
-                    () ->
-                        AwsBasicCredentials.create(
-                            secrets.find(id), secrets.find(at.secretAccessKey().orElseThrow()))),
+                client.credentialsProvider(() ->
+                    AwsBasicCredentials.create(
+                        secrets.find(id), secrets.find(at.secretAccessKey().orElseThrow()))),
             () -> client.credentialsProvider(AwsHttp.defaultCredentials(outbound)));
     return client.build();
   }

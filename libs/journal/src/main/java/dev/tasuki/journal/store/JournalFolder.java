@@ -93,9 +93,8 @@ public final class JournalFolder implements JournalStore {
   private List<String> children(String folder) throws IOException {
     try (Stream<Path> files = Files.list(root.resolve(folder))) {
       return files
-          .map(
-              file ->
-                  folder + file.getFileName() + (folder.equals(JournalNames.SEGMENTS) ? "/" : ""))
+          .map(file ->
+              folder + file.getFileName() + (folder.equals(JournalNames.SEGMENTS) ? "/" : ""))
           .toList();
     } catch (NoSuchFileException | NotDirectoryException e) {
       return List.of();

@@ -87,11 +87,10 @@ public final class Journals {
     state.reloaded().ifPresent(_ -> text.append(" reloaded"));
     state
         .refused()
-        .ifPresent(
-            why -> {
-              all.put("refused", why);
-              text.append("; a changed file is refused: ").append(why);
-            });
+        .ifPresent(why -> {
+          all.put("refused", why);
+          text.append("; a changed file is refused: ").append(why);
+        });
     if (!state.needsRestart().isEmpty()) {
       all.put("needsRestart", state.needsRestart());
       text.append("; needs a restart: ").append(String.join(", ", state.needsRestart()));

@@ -137,12 +137,11 @@ public final class KeptRunbooks {
   public void write(RunbookFiles files, Instant at, Signer signer) throws IOException {
     List<KeptFile> kept =
         files.sources().stream()
-            .map(
-                it ->
-                    new KeptFile(
-                        it.file(),
-                        it.content(),
-                        files.scripts().getOrDefault(it.file(), new TreeMap<>())))
+            .map(it ->
+                new KeptFile(
+                    it.file(),
+                    it.content(),
+                    files.scripts().getOrDefault(it.file(), new TreeMap<>())))
             .toList();
     Copy copy = new Copy(source, at, kept, files.bundle(), files.commit());
     store.write(name, Json.write(signer.sign(copy)).getBytes(UTF_8));

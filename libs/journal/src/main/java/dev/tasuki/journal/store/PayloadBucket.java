@@ -96,60 +96,50 @@ final class PayloadBucket implements SharedStore, AutoCloseable {
 
   private void write(String name, byte[] content, Duration limit) throws IOException {
     var _ =
-        call(
-            client ->
-                client.putObject(
-                    put -> put.bucket(at.name()).key(key(name)).overrideConfiguration(in(limit)),
-                    RequestBody.fromBytes(content)));
+        call(client ->
+            client.putObject(
+                put -> put.bucket(at.name()).key(key(name)).overrideConfiguration(in(limit)),
+                RequestBody.fromBytes(content)));
   }
 
   @Override
   public Optional<byte[]> read(String name) throws IOException {
-    return call(
-        client -> {
-          try {
-            return Optional.of(
-                client
-                    .getObjectAsBytes(
-                        get ->
-                            get.bucket(at.name()).key(key(name)).overrideConfiguration(in(PAYLOAD)))
-                    .asByteArrayUnsafe());
-          } catch (NoSuchKeyException none) {
-            return Optional.empty();
-          }
-        });
+    return call(client -> {
+      try {
+        return Optional.of(
+            client
+                .getObjectAsBytes(
+                    get -> get.bucket(at.name()).key(key(name)).overrideConfiguration(in(PAYLOAD)))
+                .asByteArrayUnsafe());
+      } catch (NoSuchKeyException none) {
+        return Optional.empty();
+      }
+    });
   }
 
   @Override
   public List<String> list(String folder) throws IOException {
     String prefix = key(folder) + "/";
-    return call(
-        client ->
-            client
-                .listObjectsV2Paginator(
-                    list ->
-                        list.bucket(at.name())
-                            .prefix(prefix)
-                            .delimiter("/")
-                            .overrideConfiguration(in(PAYLOAD)))
-                .contents()
-                .stream()
-                .sorted(Comparator.comparing(S3Object::lastModified).reversed())
-                .map(object -> object.key().substring(prefix.length()))
-                .toList());
+    return call(client ->
+        client
+            .listObjectsV2Paginator(list ->
+                list.bucket(at.name())
+                    .prefix(prefix)
+                    .delimiter("/")
+                    .overrideConfiguration(in(PAYLOAD)))
+            .contents()
+            .stream()
+            .sorted(Comparator.comparing(S3Object::lastModified).reversed())
+            .map(object -> object.key().substring(prefix.length()))
+            .toList());
   }
 
   @Override
   public void delete(String name) throws IOException {
     var _ =
-        call(
-            client ->
-                client.deleteObject(
-                    delete ->
-                        delete
-                            .bucket(at.name())
-                            .key(key(name))
-                            .overrideConfiguration(in(PAYLOAD))));
+        call(client ->
+            client.deleteObject(delete ->
+                delete.bucket(at.name()).key(key(name)).overrideConfiguration(in(PAYLOAD))));
   }
 
   private String key(String name) {

@@ -47,10 +47,8 @@ public final class PayloadStores implements AutoCloseable {
     return new PayloadStores(
         at.folder(),
         at.s3()
-            .map(
-                s3 ->
-                    new PayloadBucket(
-                        s3, secrets, Outbound.of(configuration.outbound(), secrets))));
+            .map(s3 ->
+                new PayloadBucket(s3, secrets, Outbound.of(configuration.outbound(), secrets))));
   }
 
   /** Absent where none is configured. */

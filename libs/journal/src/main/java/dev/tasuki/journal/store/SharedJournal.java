@@ -52,9 +52,8 @@ public final class SharedJournal implements Sharing {
 
   private Optional<String> fingerprintOf(long segment) throws IOException {
     return JournalSegment.find(store, segment)
-        .map(
-            found ->
-                segment + "." + JournalEntry.shortDigest(found.signed().line()).substring(0, 6));
+        .map(found ->
+            segment + "." + JournalEntry.shortDigest(found.signed().line()).substring(0, 6));
   }
 
   @Override

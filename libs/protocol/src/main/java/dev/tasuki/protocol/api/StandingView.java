@@ -78,10 +78,8 @@ public record StandingView(
   public List<ScriptCard> scriptCards(Locale language) {
     List<ScriptCard.Listing> listings =
         IntStream.range(0, scripts.size())
-            .mapToObj(
-                at ->
-                    ScriptCard.listing(
-                        Text.of("standing.script", at + 1), scripts.get(at), language))
+            .mapToObj(at ->
+                ScriptCard.listing(Text.of("standing.script", at + 1), scripts.get(at), language))
             .toList();
     return listings.isEmpty()
         ? List.of()

@@ -87,11 +87,9 @@ public final class Checkups {
   private Map<Checkup, List<Diagnosis>> each(
       List<? extends Checkup> checkups, Consumer<List<String>> pending) {
     long until = System.nanoTime() + longest.toNanos();
-    checkups.forEach(
-        checkup ->
-            underWay.compute(
-                checkup,
-                (_, before) -> before == null || before.isDone() ? begun(checkup) : before));
+    checkups.forEach(checkup ->
+        underWay.compute(
+            checkup, (_, before) -> before == null || before.isDone() ? begun(checkup) : before));
     Map<Checkup, List<Diagnosis>> found = new LinkedHashMap<>();
     for (Checkup checkup : checkups) {
       pending.accept(

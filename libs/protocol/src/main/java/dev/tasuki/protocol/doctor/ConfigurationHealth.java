@@ -26,14 +26,13 @@ public record ConfigurationHealth(LiveSettings live) {
     List<Diagnosis> found = new ArrayList<>();
     state
         .refused()
-        .ifPresent(
-            why ->
-                found.add(
-                    Diagnosis.degraded(
-                        PART,
-                        "the changed file is refused, and %s stays in force: %s"
-                            .formatted(state.shortDigest(DIGITS), why),
-                        "correct it; tasuki check --config lists its errors")));
+        .ifPresent(why ->
+            found.add(
+                Diagnosis.degraded(
+                    PART,
+                    "the changed file is refused, and %s stays in force: %s"
+                        .formatted(state.shortDigest(DIGITS), why),
+                    "correct it; tasuki check --config lists its errors")));
     if (!state.needsRestart().isEmpty()) {
       found.add(
           Diagnosis.degraded(
@@ -45,13 +44,10 @@ public record ConfigurationHealth(LiveSettings live) {
     for (OnCallSchedule schedule : live.people().duty().values()) {
       schedule
           .problems(now)
-          .forEach(
-              problem ->
-                  found.add(
-                      Diagnosis.degraded(
-                          schedule.part(),
-                          problem.english(),
-                          "tasuki on-call shows who is paged")));
+          .forEach(problem ->
+              found.add(
+                  Diagnosis.degraded(
+                      schedule.part(), problem.english(), "tasuki on-call shows who is paged")));
     }
     return found;
   }

@@ -56,16 +56,14 @@ public final class ExpiryCheckup implements Checkup {
           configuration
               .people()
               .members()
-              .forEach(
-                  (name, member) ->
-                      last("people.members." + name, name, member.tokens()).ifPresent(all::add));
+              .forEach((name, member) ->
+                  last("people.members." + name, name, member.tokens()).ifPresent(all::add));
           configuration
               .api()
               .clients()
-              .forEach(
-                  (name, client) ->
-                      last("api.clients." + name, ApiSettings.CLIENT + name, client.tokens())
-                          .ifPresent(all::add));
+              .forEach((name, client) ->
+                  last("api.clients." + name, ApiSettings.CLIENT + name, client.tokens())
+                      .ifPresent(all::add));
           return all.stream().filter(one -> clock.instant().isBefore(one.at())).toList();
         },
         clock,
@@ -76,13 +74,12 @@ public final class ExpiryCheckup implements Checkup {
     return tokens.stream()
         .map(Token::expires)
         .max(Comparator.naturalOrder())
-        .map(
-            day ->
-                new Expiry(
-                    part,
-                    Text.of("expiry.token", holder),
-                    Optional.empty(),
-                    day.atStartOfDay(ZoneOffset.UTC).toInstant()));
+        .map(day ->
+            new Expiry(
+                part,
+                Text.of("expiry.token", holder),
+                Optional.empty(),
+                day.atStartOfDay(ZoneOffset.UTC).toInstant()));
   }
 
   /** The value of the metric, by the last looks. */

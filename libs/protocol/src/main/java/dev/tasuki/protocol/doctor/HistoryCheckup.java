@@ -42,20 +42,18 @@ public record HistoryCheckup(Keys keys, Secrets secrets, Locale language) implem
     String key = found.current().name();
     return found
         .requiredFrom()
-        .map(
-            from ->
-                Diagnosis.good(
-                    part(),
-                    Text.of(
-                            found.encrypt() ? "checkup.history.encrypts" : "checkup.history.proves",
-                            key,
-                            from)
-                        .in(language)))
-        .orElseGet(
-            () ->
-                Diagnosis.degraded(
-                    part(),
-                    Text.of("checkup.history.optional", key).in(language),
-                    Text.of("checkup.history.optional.fix").in(language)));
+        .map(from ->
+            Diagnosis.good(
+                part(),
+                Text.of(
+                        found.encrypt() ? "checkup.history.encrypts" : "checkup.history.proves",
+                        key,
+                        from)
+                    .in(language)))
+        .orElseGet(() ->
+            Diagnosis.degraded(
+                part(),
+                Text.of("checkup.history.optional", key).in(language),
+                Text.of("checkup.history.optional.fix").in(language)));
   }
 }

@@ -96,9 +96,8 @@ public final class OperatorLines {
     }
     access
         .headers()
-        .forEach(
-            (name, source) ->
-                value(source).ifPresent(text -> words.add("--grpc-meta " + name + "=" + text)));
+        .forEach((name, source) ->
+            value(source).ifPresent(text -> words.add("--grpc-meta " + name + "=" + text)));
     return String.join(" ", words);
   }
 

@@ -92,18 +92,16 @@ public final class PluginsCheckup implements Checkup {
     }
     if (actions.isEmpty()) {
       return own.folder().filter(_ -> own.problems().isEmpty()).stream()
-          .map(
-              folder ->
-                  Diagnosis.leftOut(part(), Text.of("checkup.plugins.none", folder).in(language)))
+          .map(folder ->
+              Diagnosis.leftOut(part(), Text.of("checkup.plugins.none", folder).in(language)))
           .toList();
     }
     return actions.entrySet().stream()
-        .map(
-            jar ->
-                Diagnosis.good(
-                    part(),
-                    Text.of("checkup.plugins.jar", jar.getKey(), String.join(", ", jar.getValue()))
-                        .in(language)))
+        .map(jar ->
+            Diagnosis.good(
+                part(),
+                Text.of("checkup.plugins.jar", jar.getKey(), String.join(", ", jar.getValue()))
+                    .in(language)))
         .toList();
   }
 
@@ -130,18 +128,17 @@ public final class PluginsCheckup implements Checkup {
     }
     settings
         .secrets()
-        .forEach(
-            (name, reference) -> {
-              try {
-                var _ = secrets.get().find(reference);
-              } catch (RunbookException e) {
-                found.add(
-                    degraded(
-                        part() + "." + plugin + ".secrets." + name,
-                        e.text(),
-                        Text.of("checkup.plugins.secret.fix")));
-              }
-            });
+        .forEach((name, reference) -> {
+          try {
+            var _ = secrets.get().find(reference);
+          } catch (RunbookException e) {
+            found.add(
+                degraded(
+                    part() + "." + plugin + ".secrets." + name,
+                    e.text(),
+                    Text.of("checkup.plugins.secret.fix")));
+          }
+        });
     return found;
   }
 
@@ -154,9 +151,8 @@ public final class PluginsCheckup implements Checkup {
                 configuration.accounts().keySet().stream())
             .flatMap(name -> lookup.find(name).stream())
             .filter(settings::serves)
-            .anyMatch(
-                target ->
-                    configuration.worker().pools().contains(target.pool().orElse(Pools.DEFAULT)));
+            .anyMatch(target ->
+                configuration.worker().pools().contains(target.pool().orElse(Pools.DEFAULT)));
   }
 
   private Diagnosis diagnosis(Problem problem) {

@@ -123,12 +123,11 @@ public final class PolicyCheckup implements Checkup {
     return Arrays.stream(Risk.values())
         .filter(Risk::changes)
         .map(Risk::word)
-        .filter(
-            risk ->
-                configuration.policy().gates().stream()
-                    .filter(rule -> rule.severities().isEmpty())
-                    .noneMatch(
-                        rule -> fits(rule.risks(), risk) && fits(rule.environments(), environment)))
+        .filter(risk ->
+            configuration.policy().gates().stream()
+                .filter(rule -> rule.severities().isEmpty())
+                .noneMatch(
+                    rule -> fits(rule.risks(), risk) && fits(rule.environments(), environment)))
         .toList();
   }
 
@@ -158,15 +157,13 @@ public final class PolicyCheckup implements Checkup {
   private boolean executable(String environment) {
     return configuration.policy().may().stream()
         .filter(rule -> rule.verbs().contains(Verb.EXECUTE.word()))
-        .filter(
-            rule ->
-                rule.targets().isEmpty()
-                    || new TargetLookup(configuration)
-                        .all().stream()
-                            .anyMatch(
-                                target ->
-                                    target.environment().equals(environment)
-                                        && rule.targets().contains(target.name())))
+        .filter(rule ->
+            rule.targets().isEmpty()
+                || new TargetLookup(configuration)
+                    .all().stream()
+                        .anyMatch(target ->
+                            target.environment().equals(environment)
+                                && rule.targets().contains(target.name())))
         .map(Allowance::environments)
         .anyMatch(named -> fits(named, environment));
   }

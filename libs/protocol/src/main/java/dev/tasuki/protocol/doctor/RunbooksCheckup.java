@@ -103,16 +103,15 @@ public final class RunbooksCheckup implements Checkup {
                 Text.of("checkup.runbooks.fixes.fix").in(language)));
       }
     }
-    own.forEach(
-        (file, problems) ->
-            found.add(
-                Diagnosis.degraded(
-                    PART,
-                    Text.of("checkup.runbooks.out", file, told(problems.getFirst(), language))
-                        .in(language),
-                    isSetting(file)
-                        ? Text.of("checkup.runbooks.out.fix.setting").in(language)
-                        : Text.of("checkup.runbooks.out.fix", file).in(language))));
+    own.forEach((file, problems) ->
+        found.add(
+            Diagnosis.degraded(
+                PART,
+                Text.of("checkup.runbooks.out", file, told(problems.getFirst(), language))
+                    .in(language),
+                isSetting(file)
+                    ? Text.of("checkup.runbooks.out.fix.setting").in(language)
+                    : Text.of("checkup.runbooks.out.fix", file).in(language))));
     if (!shipped.isEmpty()) {
       Problem first = shipped.sequencedValues().getFirst().getFirst();
       found.add(
@@ -145,25 +144,23 @@ public final class RunbooksCheckup implements Checkup {
     List<Diagnosis> found = new ArrayList<>();
     library
         .problemsOfSettings()
-        .forEach(
-            (id, problems) ->
-                problems.stream()
-                    .filter(problem -> problem.severity() == Severity.ERROR)
-                    .findFirst()
-                    .ifPresent(
-                        first ->
-                            found.add(
-                                Diagnosis.degraded(
-                                    PART,
-                                    Text.of(
-                                            first.code() == RunbookError.RUNBOOK_UNKNOWN
-                                                ? "checkup.runbooks.settings.unused"
-                                                : "checkup.runbooks.settings",
-                                            id,
-                                            first.place().file(),
-                                            told(first, language))
-                                        .in(language),
-                                    Text.of("checkup.runbooks.settings.fix").in(language)))));
+        .forEach((id, problems) ->
+            problems.stream()
+                .filter(problem -> problem.severity() == Severity.ERROR)
+                .findFirst()
+                .ifPresent(first ->
+                    found.add(
+                        Diagnosis.degraded(
+                            PART,
+                            Text.of(
+                                    first.code() == RunbookError.RUNBOOK_UNKNOWN
+                                        ? "checkup.runbooks.settings.unused"
+                                        : "checkup.runbooks.settings",
+                                    id,
+                                    first.place().file(),
+                                    told(first, language))
+                                .in(language),
+                            Text.of("checkup.runbooks.settings.fix").in(language)))));
     return found;
   }
 

@@ -30,15 +30,14 @@ public record IntentId(String parent, String run, String step, String request, l
   /** Absent for the call of an earlier release. */
   public static Optional<IntentId> of(ActionCall call) {
     return call.sent()
-        .map(
-            sent ->
-                of(
-                    call.run(),
-                    call.lineage(),
-                    call.step(),
-                    call.input(),
-                    call.approvedFacts(),
-                    sent.latest()));
+        .map(sent ->
+            of(
+                call.run(),
+                call.lineage(),
+                call.step(),
+                call.input(),
+                call.approvedFacts(),
+                sent.latest()));
   }
 
   public static IntentId of(

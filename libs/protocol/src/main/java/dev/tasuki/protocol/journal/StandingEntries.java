@@ -137,10 +137,9 @@ public final class StandingEntries {
     String use = revision + "use/";
     return ids.contains(revision + "suspended")
         || ids.stream()
-            .anyMatch(
-                id ->
-                    id.startsWith(use)
-                        && Integer.parseInt(id.substring(use.length())) > approval.timesUsed())
+            .anyMatch(id ->
+                id.startsWith(use)
+                    && Integer.parseInt(id.substring(use.length())) > approval.timesUsed())
         || approval.uses().stream()
             .filter(it -> it.open() && it.revision() == approval.revision())
             .anyMatch(it -> lacksAnObject(ids, approval.id(), it));

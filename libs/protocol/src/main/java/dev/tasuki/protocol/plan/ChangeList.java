@@ -30,11 +30,10 @@ public record ChangeList(String heading, List<ChangeRow> rows, List<String> runb
         steps.stream()
             .filter(ChangeList::executesRunbook)
             .map(step -> step.words().getFirst())
-            .map(
-                id ->
-                    id.matches("[\\w-]+")
-                        ? Text.of("planned.runs", id).in(language)
-                        : Text.of("planned.runs.chosen").in(language))
+            .map(id ->
+                id.matches("[\\w-]+")
+                    ? Text.of("planned.runs", id).in(language)
+                    : Text.of("planned.runs.chosen").in(language))
             .distinct()
             .toList();
     return new ChangeList(

@@ -52,11 +52,10 @@ public record ChangeRow(
         approval,
         change
             .gate()
-            .map(
-                ask ->
-                    askedAbove
-                        ? Text.of("planned.asks.same").in(language)
-                        : Text.of("planned.asks.this", ask).in(language))
+            .map(ask ->
+                askedAbove
+                    ? Text.of("planned.asks.same").in(language)
+                    : Text.of("planned.asks.this", ask).in(language))
             .orElse(approval),
         !asks && !records,
         records ? "" : undo(change, language));

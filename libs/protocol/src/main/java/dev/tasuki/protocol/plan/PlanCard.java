@@ -122,17 +122,15 @@ public record PlanCard(
       }
     }
     List<Approvers> all = new ArrayList<>();
-    requests.forEach(
-        (one, asks) -> {
-          boolean ambiguous =
-              requests.keySet().stream().filter(other -> other.scope().equals(one.scope())).count()
-                  > 1;
-          // The requests of a ring cover no change of their own, and only they name its waves.
-          all.add(
-              ambiguous || plan.target().kind().equals("ring")
-                  ? new Approvers(one.scope(), asks.stream().distinct().toList(), one.rules())
-                  : one);
-        });
+    requests.forEach((one, asks) -> {
+      boolean ambiguous =
+          requests.keySet().stream().filter(other -> other.scope().equals(one.scope())).count() > 1;
+      // The requests of a ring cover no change of their own, and only they name its waves.
+      all.add(
+          ambiguous || plan.target().kind().equals("ring")
+              ? new Approvers(one.scope(), asks.stream().distinct().toList(), one.rules())
+              : one);
+    });
     return List.copyOf(all);
   }
 

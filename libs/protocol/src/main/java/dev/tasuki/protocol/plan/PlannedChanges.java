@@ -70,10 +70,9 @@ public final class PlannedChanges {
     if (step instanceof Step.Action action) {
       return written
           .or(action::awsOperation)
-          .orElseGet(
-              () ->
-                  StepHeading.untitled(
-                      action.kind(), action.action(), action.name(), known.language()));
+          .orElseGet(() ->
+              StepHeading.untitled(
+                  action.kind(), action.action(), action.name(), known.language()));
     }
     return written.orElseGet(
         () -> StepHeading.untitled(step.kind(), "", step.name(), known.language()));
@@ -129,10 +128,9 @@ public final class PlannedChanges {
                 String.join(
                     ", ",
                     steps.steps().stream()
-                        .filter(
-                            step ->
-                                step.head().named()
-                                    || !(step instanceof Step.Assert || step instanceof Step.Set))
+                        .filter(step ->
+                            step.head().named()
+                                || !(step instanceof Step.Assert || step instanceof Step.Set))
                         .map(PlannedChanges::name)
                         .toList()));
       };

@@ -84,15 +84,13 @@ public record AllowAdvice(TasukiConfiguration configuration) {
   private boolean isExecutable(ClusterSettings cluster, String runbook) {
     String execute = Verb.EXECUTE.word();
     return configuration.policy().may().stream()
-            .filter(
-                rule ->
-                    rule.verbs().contains(execute)
-                        && rule.covers(cluster.name(), cluster.environment()))
+            .filter(rule ->
+                rule.verbs().contains(execute)
+                    && rule.covers(cluster.name(), cluster.environment()))
             .anyMatch(rule -> rule.runbooks().isEmpty() || rule.runbooks().contains(runbook))
         || configuration.api().clients().values().stream()
-            .filter(
-                client ->
-                    client.modes().contains(execute) && client.targets().contains(cluster.name()))
+            .filter(client ->
+                client.modes().contains(execute) && client.targets().contains(cluster.name()))
             .anyMatch(client -> client.runbooks().contains(runbook));
   }
 

@@ -263,15 +263,14 @@ public final class Allowances {
     UnaryOperator<Text> sentence = how -> Text.of("policy.nobody", runbook, target.name(), how);
     return advice
         .flatMap(it -> it.of(List.of(owner), runbook, target.name(), sentence))
-        .or(
-            () ->
-                Optional.of(
-                    withRule(
-                        sentence.apply(Text.of("policy.not-allowed.hint")),
-                        owner,
-                        runbook,
-                        target.name(),
-                        target.environment())));
+        .or(() ->
+            Optional.of(
+                withRule(
+                    sentence.apply(Text.of("policy.not-allowed.hint")),
+                    owner,
+                    runbook,
+                    target.name(),
+                    target.environment())));
   }
 
   private Text refusal(
@@ -281,13 +280,12 @@ public final class Allowances {
     Optional<Text> advised =
         advice
             .filter(_ -> advises)
-            .flatMap(
-                it ->
-                    it.of(
-                        person.groups(),
-                        runbook,
-                        target,
-                        how -> Text.of("policy.not-on-target", name, runbook, target, how)));
+            .flatMap(it ->
+                it.of(
+                    person.groups(),
+                    runbook,
+                    target,
+                    how -> Text.of("policy.not-on-target", name, runbook, target, how)));
     if (advised.isPresent()) {
       return advised.get();
     }

@@ -48,11 +48,10 @@ public final class GoneNames {
     List<String> present = people.groupsOf(name, now);
     List<String> possible =
         people.groups().values().stream()
-            .filter(
-                group ->
-                    present.contains(group.name())
-                        || group.members().contains(name)
-                        || group.slackGroup().isPresent())
+            .filter(group ->
+                present.contains(group.name())
+                    || group.members().contains(name)
+                    || group.slackGroup().isPresent())
             .map(Group::name)
             .toList();
     return people.members().containsKey(name)

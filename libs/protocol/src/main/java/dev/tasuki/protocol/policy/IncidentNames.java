@@ -87,17 +87,14 @@ public final class IncidentNames {
     for (Group group : people.groups().values()) {
       people.listedIn(group, now).stream()
           .flatMap(name -> Optional.ofNullable(people.members().get(name)).stream())
-          .map(
-              member ->
-                  member
-                      .substitute()
-                      .filter(it -> today.isBefore(it.until()))
-                      .map(Substitute::by)
-                      .orElse(member.name()))
-          .filter(
-              name ->
-                  rights.mayCommand(
-                      new Person(name, people.groupsOf(name, now)), opening.targets()))
+          .map(member ->
+              member
+                  .substitute()
+                  .filter(it -> today.isBefore(it.until()))
+                  .map(Substitute::by)
+                  .orElse(member.name()))
+          .filter(name ->
+              rights.mayCommand(new Person(name, people.groupsOf(name, now)), opening.targets()))
           .findFirst()
           .ifPresent(person -> first.put(group.name(), person));
     }
@@ -108,23 +105,21 @@ public final class IncidentNames {
         .ifPresent(person -> first.put(IncidentOrigin.LAST_RESORT, person));
     people
         .roles()
-        .forEach(
-            (role, group) ->
-                Optional.ofNullable(first.get(group)).ifPresent(person -> first.put(role, person)));
+        .forEach((role, group) ->
+            Optional.ofNullable(first.get(group)).ifPresent(person -> first.put(role, person)));
     return first;
   }
 
   private Target target(String name) {
     return targets
         .find(name)
-        .orElseThrow(
-            () ->
-                unknown(
-                    name,
-                    Stream.concat(
-                            configuration.clusters().keySet().stream(),
-                            configuration.accounts().keySet().stream())
-                        .toList()));
+        .orElseThrow(() ->
+            unknown(
+                name,
+                Stream.concat(
+                        configuration.clusters().keySet().stream(),
+                        configuration.accounts().keySet().stream())
+                    .toList()));
   }
 
   /**

@@ -67,14 +67,13 @@ public record ConfiguredStanding(TasukiConfiguration configuration) implements S
       return actions.all().stream()
           .filter(it -> it.name().equals(own))
           .findFirst()
-          .map(
-              it ->
-                  it.implementation()
-                      + actions
-                          .settings(it.plugin())
-                          .digest()
-                          .map(digest -> ", settings " + digest)
-                          .orElse(""));
+          .map(it ->
+              it.implementation()
+                  + actions
+                      .settings(it.plugin())
+                      .digest()
+                      .map(digest -> ", settings " + digest)
+                      .orElse(""));
     }
     return new TargetLookup(configuration)
         .find(own)

@@ -89,10 +89,8 @@ public record StandingJudge(StandingSettings settings, Verifier verifier) {
     }
     return approval
         .suspension()
-        .map(
-            why ->
-                new Status(
-                    State.SUSPENDED, Text.join(" ", Text.of("standing.suspended", why), waits)))
+        .map(why ->
+            new Status(State.SUSPENDED, Text.join(" ", Text.of("standing.suspended", why), waits)))
         .orElse(new Status(State.WAITING, waits));
   }
 
@@ -121,12 +119,11 @@ public record StandingJudge(StandingSettings settings, Verifier verifier) {
     }
     terms
         .bindings()
-        .forEach(
-            (name, digest) -> {
-              if (!settings.binding(name).map(Json::digestOfText).equals(Optional.of(digest))) {
-                throw notAllowed(Text.of("standing.rebound", name));
-              }
-            });
+        .forEach((name, digest) -> {
+          if (!settings.binding(name).map(Json::digestOfText).equals(Optional.of(digest))) {
+            throw notAllowed(Text.of("standing.rebound", name));
+          }
+        });
   }
 
   /** Who may pass each kind of gate. Neither break-glass nor an escalation counts for a grant. */
@@ -156,11 +153,10 @@ public record StandingJudge(StandingSettings settings, Verifier verifier) {
     String digest = request.digest();
     return proof.grants().stream()
         .map(verifier::verify)
-        .filter(
-            it ->
-                it.granted()
-                    && it.digest().equals(digest)
-                    && !it.person().name().equals(request.person().name()))
+        .filter(it ->
+            it.granted()
+                && it.digest().equals(digest)
+                && !it.person().name().equals(request.person().name()))
         .toList();
   }
 

@@ -81,10 +81,9 @@ public record StandingWatch(StandingRegistry registry, Journal journal, InstantS
       if (runs.stream().flatMap(Optional::stream).allMatch(run -> run.state().ended())) {
         String result =
             runs.getFirst()
-                .map(
-                    run ->
-                        RunState.shown(
-                            run.state().word(), run.results().verified(), run.results().caveat()))
+                .map(run ->
+                    RunState.shown(
+                        run.state().word(), run.results().verified(), run.results().caveat()))
                 .orElse("terminated");
         approval =
             registry.apply(new StandingEvent.Ended(approval.id(), use.run(), use.runs(), result));

@@ -37,12 +37,11 @@ public final class JsonLogs {
     for (Logger logger : ((LoggerContext) logs).getLoggerList()) {
       logger
           .iteratorForAppenders()
-          .forEachRemaining(
-              appender -> {
-                if (appender instanceof OutputStreamAppender<ILoggingEvent> stream) {
-                  stream.setEncoder(new Lines(service));
-                }
-              });
+          .forEachRemaining(appender -> {
+            if (appender instanceof OutputStreamAppender<ILoggingEvent> stream) {
+              stream.setEncoder(new Lines(service));
+            }
+          });
     }
   }
 

@@ -88,9 +88,8 @@ final class PartsTest {
     assertThat(wrong(new PolicyCheckup(configuration, Locale.ENGLISH).look()))
         .hasSize(2)
         .allMatch(line -> line.contains("\"staging\"") && !line.contains("\"production\""))
-        .anyMatch(
-            line ->
-                line.contains("add to policy.may: - { verbs: [execute], environments: [staging],"));
+        .anyMatch(line ->
+            line.contains("add to policy.may: - { verbs: [execute], environments: [staging],"));
   }
 
   @Test
@@ -195,10 +194,9 @@ final class PartsTest {
             configuration.alerts().sequencedValues().getFirst(), NONE, Locale.ENGLISH);
     assertThat(new Checkups(Duration.ofSeconds(30), Locale.ENGLISH).run(List.of(checkup)))
         .singleElement()
-        .satisfies(
-            one ->
-                assertThat(one.line())
-                    .startsWith("alerts.main: ")
-                    .contains("\"MAIN_TOKEN\" that tasuki.yml names is not set"));
+        .satisfies(one ->
+            assertThat(one.line())
+                .startsWith("alerts.main: ")
+                .contains("\"MAIN_TOKEN\" that tasuki.yml names is not set"));
   }
 }

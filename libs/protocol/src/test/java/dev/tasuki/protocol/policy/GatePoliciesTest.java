@@ -143,11 +143,11 @@ class GatePoliciesTest {
     var policies =
         policies(
             """
-        policy:
-          gates:
-            - { severities: [SEV1], approvers: ["@commander", "@dba"], each: true }
-            - { approvers: ["@commander"] }
-        """);
+            policy:
+              gates:
+                - { severities: [SEV1], approvers: ["@commander", "@dba"], each: true }
+                - { approvers: ["@commander"] }
+            """);
     GateRequest outside = request(Risk.DISRUPTIVE, "production", "@sre");
     assertThat(policies.of(outside).approvals()).containsExactly(List.of("@sre"));
     assertThat(policies.of(at("SEV2", outside)).approvals()).containsExactly(List.of("@commander"));

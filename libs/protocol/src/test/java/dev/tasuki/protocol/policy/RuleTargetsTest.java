@@ -31,17 +31,17 @@ final class RuleTargetsTest {
   private Loaded read(String token, String more) throws IOException {
     String file =
         """
-      clusters:
-        lab: { environment: production, owner: "@team", kubeconfig: k, change: { token-file: secrets/%s } }
-        lab2: { environment: production, owner: "@team", kubeconfig: k }
-        lab3: { environment: production, owner: "@team", kubeconfig: k, change: { token-file: own.token } }
-      rings:
-        first: { waves: [{ targets: [lab] }] }
-        both: { waves: [{ targets: [lab] }, { targets: [lab2] }] }
-      people: { members: { aiko: {} }, groups: { "@team": [aiko] } }
-      policy:
-        may: [{ verbs: [execute], runbooks: [gitops-fix], environments: [production], who: ["@team"]%s }]
-      """
+        clusters:
+          lab: { environment: production, owner: "@team", kubeconfig: k, change: { token-file: secrets/%s } }
+          lab2: { environment: production, owner: "@team", kubeconfig: k }
+          lab3: { environment: production, owner: "@team", kubeconfig: k, change: { token-file: own.token } }
+        rings:
+          first: { waves: [{ targets: [lab] }] }
+          both: { waves: [{ targets: [lab] }, { targets: [lab2] }] }
+        people: { members: { aiko: {} }, groups: { "@team": [aiko] } }
+        policy:
+          may: [{ verbs: [execute], runbooks: [gitops-fix], environments: [production], who: ["@team"]%s }]
+        """
             .formatted(token, more);
     return ConfigurationReader.read(
         Files.writeString(folder.resolve("tasuki.yml"), file), new TreeMap<>());

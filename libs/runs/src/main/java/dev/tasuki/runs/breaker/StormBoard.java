@@ -193,11 +193,10 @@ public record StormBoard(String target, List<AdmittedStart> starts, List<Breaker
     Breaker open =
         at(now)
             .breaker(order.runbook())
-            .orElseThrow(
-                () ->
-                    new RunbookException(
-                        RunbookError.SWITCH_REFUSED,
-                        Text.of("breaker.not-open-on-target", order.runbook(), target)));
+            .orElseThrow(() ->
+                new RunbookException(
+                    RunbookError.SWITCH_REFUSED,
+                    Text.of("breaker.not-open-on-target", order.runbook(), target)));
     if (!order.target().equals(target)) {
       throw new RunbookException(
           RunbookError.USAGE_WRONG, Text.of("breaker.other-target", order.target(), target));

@@ -73,10 +73,9 @@ public record FileStore(Optional<SharedStore> store) {
   /** The content, which the store has checked against its digest. */
   public byte[] content(FileReference file) {
     return using(store -> store.get(file.digest()))
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.PAYLOAD_UNREACHABLE, Text.of("attachment.lost", file.name())));
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.PAYLOAD_UNREACHABLE, Text.of("attachment.lost", file.name())));
   }
 
   /** Lists a file among those that a run has returned. */
@@ -122,11 +121,10 @@ public record FileStore(Optional<SharedStore> store) {
 
   private void write(String name, String text) {
     var _ =
-        using(
-            store -> {
-              store.write(name, text.getBytes(UTF_8));
-              return name;
-            });
+        using(store -> {
+          store.write(name, text.getBytes(UTF_8));
+          return name;
+        });
   }
 
   private <T> T using(Access<T> access) {

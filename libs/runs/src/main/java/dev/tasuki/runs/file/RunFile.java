@@ -22,9 +22,8 @@ public record RunFile(
   /** The files that these parameters name, whoever they belong to. */
   public static List<RunFile> among(SortedMap<String, Object> parameters) {
     List<RunFile> files = new ArrayList<>();
-    parameters.forEach(
-        (name, value) ->
-            FileReference.parse(value).ifPresent(file -> files.add(ofOutput("", "", name, file))));
+    parameters.forEach((name, value) ->
+        FileReference.parse(value).ifPresent(file -> files.add(ofOutput("", "", name, file))));
     return files;
   }
 

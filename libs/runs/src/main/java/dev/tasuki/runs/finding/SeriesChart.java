@@ -49,14 +49,11 @@ public record SeriesChart(
     Optional<RunFinding.Measured> later = finding.recovery().flatMap(RunFinding.Remeasured::series);
     Stream<RunFinding.Measured> others =
         finding.series().stream()
-            .filter(
-                one ->
-                    later
-                        .filter(
-                            it ->
-                                it.signal().equals(one.signal())
-                                    && it.object().equals(one.object()))
-                        .isEmpty());
+            .filter(one ->
+                later
+                    .filter(
+                        it -> it.signal().equals(one.signal()) && it.object().equals(one.object()))
+                    .isEmpty());
     return Stream.concat(later.stream(), others)
         .flatMap(series -> of(series, changes, language).stream())
         .toList();

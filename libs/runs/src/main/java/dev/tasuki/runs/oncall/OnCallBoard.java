@@ -43,16 +43,13 @@ public record OnCallBoard(List<Signed<ShiftRecord>> orders, List<PagerShifts> pa
         .map(Signed::body)
         .filter(order -> order.schedule().equals(schedule))
         .sorted(Comparator.comparing(ShiftRecord::at))
-        .forEach(
-            order -> {
-              if (order.taken()) {
-                order
-                    .holders()
-                    .forEach(who -> shifts.add(new Shift(who, order.from(), order.until())));
-              } else {
-                shifts.replaceAll(shift -> endedBy(order, shift));
-              }
-            });
+        .forEach(order -> {
+          if (order.taken()) {
+            order.holders().forEach(who -> shifts.add(new Shift(who, order.from(), order.until())));
+          } else {
+            shifts.replaceAll(shift -> endedBy(order, shift));
+          }
+        });
     return shifts.stream().filter(shift -> shift.from().isBefore(shift.until())).toList();
   }
 

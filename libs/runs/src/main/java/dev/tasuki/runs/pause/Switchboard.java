@@ -110,12 +110,11 @@ public record Switchboard(
   /** Whether this report would change the board. */
   public boolean isNews(Failover reported) {
     return failover
-        .map(
-            known ->
-                known.version() < reported.version()
-                    || (known.version() == reported.version()
-                        && known.fencing() == Failover.Fencing.WAITING
-                        && reported.fencing() != Failover.Fencing.WAITING))
+        .map(known ->
+            known.version() < reported.version()
+                || (known.version() == reported.version()
+                    && known.fencing() == Failover.Fencing.WAITING
+                    && reported.fencing() != Failover.Fencing.WAITING))
         .orElse(true);
   }
 
@@ -154,19 +153,16 @@ public record Switchboard(
     }
     return line.pause()
         .map(Signed::body)
-        .map(
-            pause ->
-                new Pause(
-                    line.scope(),
-                    line.name(),
-                    pause.person().name(),
-                    pause.reason(),
-                    pause.at(),
-                    line.resumers()))
-        .orElseGet(
-            () ->
-                new Pause(
-                    line.scope(), line.name(), LOST_BY, LOST.english(), begun, line.resumers()));
+        .map(pause ->
+            new Pause(
+                line.scope(),
+                line.name(),
+                pause.person().name(),
+                pause.reason(),
+                pause.at(),
+                line.resumers()))
+        .orElseGet(() ->
+            new Pause(line.scope(), line.name(), LOST_BY, LOST.english(), begun, line.resumers()));
   }
 
   /**
@@ -181,12 +177,10 @@ public record Switchboard(
     known
         .flatMap(Switchboard::last)
         .filter(last -> !order.at().isAfter(last.at()))
-        .ifPresent(
-            last -> {
-              throw new RunbookException(
-                  RunbookError.SWITCH_REFUSED,
-                  Text.of("pause.order-too-old", order.at(), last.at()));
-            });
+        .ifPresent(last -> {
+          throw new RunbookException(
+              RunbookError.SWITCH_REFUSED, Text.of("pause.order-too-old", order.at(), last.at()));
+        });
     if (order.paused()) {
       checkPause(order, open);
     } else {
@@ -266,11 +260,9 @@ public record Switchboard(
     Optional<FreezeRecord> known = freeze(order.name()).map(Signed::body);
     if (!order.declared()) {
       FreezeRecord declared =
-          known.orElseThrow(
-              () ->
-                  new RunbookException(
-                      RunbookError.SWITCH_REFUSED,
-                      Text.of("freeze.unknown", order.name(), names())));
+          known.orElseThrow(() ->
+              new RunbookException(
+                  RunbookError.SWITCH_REFUSED, Text.of("freeze.unknown", order.name(), names())));
       if (!order.at().isAfter(declared.at())) {
         throw new RunbookException(RunbookError.SWITCH_REFUSED, Text.of("freeze.older"));
       }

@@ -48,11 +48,10 @@ public record StandingApproval(
 
   /** Why it has ended for good, if it has. */
   public Optional<Text> whyOver(Instant now) {
-    return revocation.or(
-        () ->
-            Optional.of(terms().until())
-                .filter(until -> !now.isBefore(until))
-                .map(until -> Text.of("standing.expired", until)));
+    return revocation.or(() ->
+        Optional.of(terms().until())
+            .filter(until -> !now.isBefore(until))
+            .map(until -> Text.of("standing.expired", until)));
   }
 
   public int timesUsed() {
@@ -117,9 +116,8 @@ public record StandingApproval(
     boolean startedAgain =
         earlier.isEmpty()
             && uses.stream()
-                .anyMatch(
-                    use ->
-                        counts(use, now) && use.run().workflowId().equals(used.run().workflowId()));
+                .anyMatch(use ->
+                    counts(use, now) && use.run().workflowId().equals(used.run().workflowId()));
     if (used.revision() != revision
         || startedAgain
         || earlier.filter(use -> use.revision() != revision || !use.open()).isPresent()) {
@@ -130,17 +128,16 @@ public record StandingApproval(
     }
     StandingUse use =
         earlier
-            .orElseGet(
-                () ->
-                    new StandingUse(
-                        timesUsed() + 1,
-                        revision,
-                        used.run(),
-                        now,
-                        List.of(used.run().workflowId()),
-                        List.of(),
-                        List.of(),
-                        ""))
+            .orElseGet(() ->
+                new StandingUse(
+                    timesUsed() + 1,
+                    revision,
+                    used.run(),
+                    now,
+                    List.of(used.run().workflowId()),
+                    List.of(),
+                    List.of(),
+                    ""))
             .with(used);
     int objects = use.objectCount();
     if (objects > terms().mostObjects()) {
@@ -160,10 +157,9 @@ public record StandingApproval(
 
   private StandingApproval with(StandingUse use, Instant now) {
     List<StandingUse> all = new ArrayList<>(uses);
-    all.removeIf(
-        it ->
-            it.number() == use.number()
-                || !(it.open() || counts(it, now) || it.number() > timesUsed() - KEPT_USES));
+    all.removeIf(it ->
+        it.number() == use.number()
+            || !(it.open() || counts(it, now) || it.number() > timesUsed() - KEPT_USES));
     all.add(use);
     all.sort(Comparator.comparingInt(StandingUse::number));
     return new StandingApproval(request, revision, grants, suspension, revocation, all);

@@ -108,12 +108,11 @@ public record StandingTerms(
     return Stream.concat(
             inputs.entrySet().stream()
                 .filter(it -> change.isBoundBy(it.getKey()))
-                .flatMap(
-                    it ->
-                        outside(
-                            it.getKey(),
-                            it.getValue(),
-                            Optional.ofNullable(change.input().get(it.getKey())))),
+                .flatMap(it ->
+                    outside(
+                        it.getKey(),
+                        it.getValue(),
+                        Optional.ofNullable(change.input().get(it.getKey())))),
             Stream.of(Loss.values())
                 .filter(loss -> change.loses(loss) && !losses.contains(loss.word()))
                 .map(loss -> Text.of("standing.outside.loss", change.path(), loss.inWords())))

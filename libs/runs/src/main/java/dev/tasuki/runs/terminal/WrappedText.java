@@ -43,11 +43,10 @@ public final class WrappedText {
     int most = Math.max(NARROWEST, columns);
     return Pattern.compile("(?<=\n)")
         .splitAsStream(text)
-        .map(
-            line ->
-                width(line.stripTrailing()) <= most
-                    ? line
-                    : broken(line.stripTrailing(), most) + (line.endsWith("\n") ? "\n" : ""))
+        .map(line ->
+            width(line.stripTrailing()) <= most
+                ? line
+                : broken(line.stripTrailing(), most) + (line.endsWith("\n") ? "\n" : ""))
         .collect(Collectors.joining());
   }
 
@@ -78,13 +77,12 @@ public final class WrappedText {
   private static String broken(String line, int columns) {
     String indent = " ".repeat(hanging(plain(line), columns));
     return WrappedCommand.of(line, indent, columns)
-        .orElseGet(
-            () -> {
-              WrappedText wrapped = new WrappedText(indent, columns);
-              PIECE.matcher(line).results().forEach(piece -> wrapped.add(piece.group()));
-              wrapped.lines.add(wrapped.line.toString());
-              return String.join("\n", wrapped.lines);
-            });
+        .orElseGet(() -> {
+          WrappedText wrapped = new WrappedText(indent, columns);
+          PIECE.matcher(line).results().forEach(piece -> wrapped.add(piece.group()));
+          wrapped.lines.add(wrapped.line.toString());
+          return String.join("\n", wrapped.lines);
+        });
   }
 
   /**

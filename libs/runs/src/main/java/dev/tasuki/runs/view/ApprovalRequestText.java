@@ -109,9 +109,8 @@ final class ApprovalRequestText {
     TextColumns table = values(change.input());
     change
         .facts()
-        .forEach(
-            (name, value) ->
-                table.row(Cell.of(name), value(value), Cell.of(Text.of("view.fact").in(language))));
+        .forEach((name, value) ->
+            table.row(Cell.of(name), value(value), Cell.of(Text.of("view.fact").in(language))));
     lines.addAll(table.lines(INDENT.repeat(3), style.color()));
     return lines;
   }

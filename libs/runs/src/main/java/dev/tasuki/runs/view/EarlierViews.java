@@ -42,11 +42,10 @@ public final class EarlierViews {
 
   public static Text now(RunState state, Text now) {
     return after(state.word() + ": ", now)
-        .map(
-            rest ->
-                state == RunState.PAUSED
-                    ? Text.of("paused.now", pause(rest))
-                    : Text.of("now.ended", state.word(), Text.unkeyed(rest)))
+        .map(rest ->
+            state == RunState.PAUSED
+                ? Text.of("paused.now", pause(rest))
+                : Text.of("now.ended", state.word(), Text.unkeyed(rest)))
         .map(keyed -> Text.beside(now.english(), keyed))
         .orElse(now);
   }
@@ -63,14 +62,11 @@ public final class EarlierViews {
   public static Text note(Text note) {
     return after("People could not be told in chat: ", note)
         .map(why -> ChatNotes.failed(Text.unkeyed(why)))
-        .or(
-            () ->
-                after("Slack is behind: it lacks the news since ", note)
-                    .map(
-                        rest ->
-                            Text.of(
-                                "slack.behind",
-                                Text.unkeyed(rest.replace(". Tasuki keeps trying.", "")))))
+        .or(() ->
+            after("Slack is behind: it lacks the news since ", note)
+                .map(rest ->
+                    Text.of(
+                        "slack.behind", Text.unkeyed(rest.replace(". Tasuki keeps trying.", "")))))
         .map(keyed -> Text.beside(note.english(), keyed))
         .orElse(note);
   }
@@ -78,10 +74,8 @@ public final class EarlierViews {
   public static Text undo(Text undo) {
     return after("none: ", undo)
         .map(why -> Text.of("undo.none-because", why))
-        .or(
-            () ->
-                after("not needed: ", undo)
-                    .map(why -> Text.of("undo.not-needed", Text.unkeyed(why))))
+        .or(() ->
+            after("not needed: ", undo).map(why -> Text.of("undo.not-needed", Text.unkeyed(why))))
         .or(() -> after("none", undo).filter(String::isEmpty).map(_ -> Text.of("value.none")))
         .orElse(undo);
   }

@@ -88,12 +88,11 @@ public record FixOffer(
         runbook,
         parameters,
         title,
-        why.map(
-            it ->
-                Text.of(
-                        it.remedy().isPresent() ? "fix.unavailable.remedy" : "fix.unavailable",
-                        it.reasonText())
-                    .in(language)),
+        why.map(it ->
+            Text.of(
+                    it.remedy().isPresent() ? "fix.unavailable.remedy" : "fix.unavailable",
+                    it.reasonText())
+                .in(language)),
         why.flatMap(UnavailableFix::remedy));
   }
 

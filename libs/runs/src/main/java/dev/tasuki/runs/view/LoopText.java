@@ -22,12 +22,11 @@ public record LoopText(RunText.Style style) {
       lines.add(TerminalColour.BOLD.write(TerminalText.line(card.headline()), style.color()));
       TextColumns table = new TextColumns();
       card.rows()
-          .forEach(
-              row ->
-                  table.row(
-                      new Cell(row.label(), ink(row.state())),
-                      Cell.of(TerminalText.line(row.names())),
-                      Cell.of(TerminalText.line(row.detail()))));
+          .forEach(row ->
+              table.row(
+                  new Cell(row.label(), ink(row.state())),
+                  Cell.of(TerminalText.line(row.names())),
+                  Cell.of(TerminalText.line(row.detail()))));
       lines.addAll(table.linesOrStacked(INDENT, style));
     }
     hint(view).ifPresent(lines::add);
@@ -38,9 +37,8 @@ public record LoopText(RunText.Style style) {
   Optional<String> hint(RunView view) {
     return view.leftOut()
         .filter(_ -> NextCommand.reaches(view))
-        .map(
-            _ ->
-                INDENT + Text.of("view.items.folded", NextCommand.show(view)).in(style.language()));
+        .map(_ ->
+            INDENT + Text.of("view.items.folded", NextCommand.show(view)).in(style.language()));
   }
 
   /** One line for each item of a page. */

@@ -35,12 +35,11 @@ public record ResultTable(String name, List<String> columns, List<List<Object>> 
   /** The outputs that are lists with at least one item. */
   public static List<ResultTable> of(Map<String, Object> outputs) {
     List<ResultTable> tables = new ArrayList<>();
-    outputs.forEach(
-        (name, value) -> {
-          if (value instanceof List<?> items && !items.isEmpty()) {
-            tables.add(of(name, items));
-          }
-        });
+    outputs.forEach((name, value) -> {
+      if (value instanceof List<?> items && !items.isEmpty()) {
+        tables.add(of(name, items));
+      }
+    });
     return tables;
   }
 

@@ -40,32 +40,28 @@ final class RunExtrasText {
     List<String> lines = new ArrayList<>();
     TextColumns answers = new TextColumns();
     view.answers()
-        .forEach(
-            one ->
-                answers.row(
-                    Cell.of(clock.apply(one.at())),
-                    Cell.of(StepHeading.named(view, one.path(), style.language())),
-                    Cell.of(
-                        Text.of("view.answered." + one.what(), TerminalText.line(one.person()))
-                            .in(language)),
-                    Cell.of(said(one))));
+        .forEach(one ->
+            answers.row(
+                Cell.of(clock.apply(one.at())),
+                Cell.of(StepHeading.named(view, one.path(), style.language())),
+                Cell.of(
+                    Text.of("view.answered." + one.what(), TerminalText.line(one.person()))
+                        .in(language)),
+                Cell.of(said(one))));
     section(lines, "view.answers", answers);
     TextColumns locks = new TextColumns();
     view.open()
         .locks()
-        .forEach(
-            lock ->
-                locks.row(
-                    Cell.of(TerminalText.line(RunLock.shown(lock.key()))), Cell.of(state(lock))));
+        .forEach(lock ->
+            locks.row(Cell.of(TerminalText.line(RunLock.shown(lock.key()))), Cell.of(state(lock))));
     section(lines, "view.locks", locks);
     TextColumns evidence = new TextColumns();
     view.results()
         .evidence()
-        .forEach(
-            one ->
-                evidence.row(
-                    Cell.of(TerminalText.line(one.title())),
-                    new Cell(one.digest(), TerminalColour.FAINT)));
+        .forEach(one ->
+            evidence.row(
+                Cell.of(TerminalText.line(one.title())),
+                new Cell(one.digest(), TerminalColour.FAINT)));
     section(lines, "view.evidence", evidence);
     TextColumns outputs = new TextColumns();
     ResultTable.others(view.results().outputs())

@@ -203,12 +203,11 @@ public final class RunText {
                 .in(language)
             + view.progress()
                 .ended()
-                .map(
-                    end ->
-                        Text.of(
-                                "view.ended",
-                                StepTreeText.span(Duration.between(view.start().at(), end)))
-                            .in(language))
+                .map(end ->
+                    Text.of(
+                            "view.ended",
+                            StepTreeText.span(Duration.between(view.start().at(), end)))
+                        .in(language))
                 .orElse("");
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -231,13 +230,10 @@ public final class RunText {
     parameters(view).ifPresent(lines::add);
     view.start()
         .bundle()
-        .ifPresent(
-            bundle ->
-                lines.add(
-                    Text.of(
-                            "view.bundle",
-                            TerminalText.line(RunbookVersion.of(bundle).in(language)))
-                        .in(language)));
+        .ifPresent(bundle ->
+            lines.add(
+                Text.of("view.bundle", TerminalText.line(RunbookVersion.of(bundle).in(language)))
+                    .in(language)));
     return lines;
   }
 
@@ -249,13 +245,12 @@ public final class RunText {
     List<String> given = new ArrayList<>();
     view.start()
         .parameters()
-        .forEach(
-            (name, value) -> {
-              String typed = StartCommandLine.typed(value);
-              if (!typed.isEmpty()) {
-                given.add(name + "=" + TerminalText.line(typed, LONGEST_PARAMETER));
-              }
-            });
+        .forEach((name, value) -> {
+          String typed = StartCommandLine.typed(value);
+          if (!typed.isEmpty()) {
+            given.add(name + "=" + TerminalText.line(typed, LONGEST_PARAMETER));
+          }
+        });
     return view.start().mode() == Mode.EXECUTE || given.isEmpty()
         ? Optional.empty()
         : Optional.of(Text.of("view.parameters", String.join(" ", given)).in(language));

@@ -161,10 +161,9 @@ public final class ShownSteps {
     return step.kind().equals("item")
         && step.state() == StepState.DONE
         && inside.stream()
-            .anyMatch(
-                it ->
-                    (it.state() == StepState.SKIPPED && it.started().isPresent())
-                        || (it.state().bad() && it.action().startsWith("script.")));
+            .anyMatch(it ->
+                (it.state() == StepState.SKIPPED && it.started().isPresent())
+                    || (it.state().bad() && it.action().startsWith("script.")));
   }
 
   private static boolean hasTellingName(StepView step) {

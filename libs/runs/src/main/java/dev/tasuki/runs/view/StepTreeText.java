@@ -31,14 +31,13 @@ public final class StepTreeText {
       return ShownSteps.of(view, language, times -> LocalTimes.in(times, style.zone()));
     }
     return StepView.folded(view.steps()).stream()
-        .map(
-            step ->
-                new StepHeading(
-                    LoopCard.withProgress(view, step),
-                    step.depth(),
-                    step.title().isEmpty()
-                        ? step.path().substring(step.path().lastIndexOf('/') + 1)
-                        : TerminalText.line(step.title())))
+        .map(step ->
+            new StepHeading(
+                LoopCard.withProgress(view, step),
+                step.depth(),
+                step.title().isEmpty()
+                    ? step.path().substring(step.path().lastIndexOf('/') + 1)
+                    : TerminalText.line(step.title())))
         .toList();
   }
 
@@ -118,11 +117,10 @@ public final class StepTreeText {
     view.changes().stream()
         .filter(change -> change.path().equals(step.path()) && !change.approvedBy().isEmpty())
         .findFirst()
-        .ifPresent(
-            change ->
-                parts.add(
-                    Text.of("view.step.approved", String.join(", ", change.approvedBy()))
-                        .in(language)));
+        .ifPresent(change ->
+            parts.add(
+                Text.of("view.step.approved", String.join(", ", change.approvedBy()))
+                    .in(language)));
     if (step.attempts() > 1) {
       parts.add(Text.of("view.step.attempts", step.attempts()).in(language));
     }

@@ -50,12 +50,11 @@ final class RunDisplayTest {
     return run(
         current < 30 ? RunState.RUNNING : RunState.DONE,
         IntStream.range(0, 30)
-            .mapToObj(
-                i ->
-                    step(
-                        "<" + i + ">ノードを排出して、新しいノードが起動するまで待つ",
-                        i < current ? DONE : i == current ? RUNNING : PENDING,
-                        i == current ? Text.literal("残りの Pod は 3 個です") : Text.EMPTY))
+            .mapToObj(i ->
+                step(
+                    "<" + i + ">ノードを排出して、新しいノードが起動するまで待つ",
+                    i < current ? DONE : i == current ? RUNNING : PENDING,
+                    i == current ? Text.literal("残りの Pod は 3 個です") : Text.EMPTY))
             .toArray(StepView[]::new));
   }
 

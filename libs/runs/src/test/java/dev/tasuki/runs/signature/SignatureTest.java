@@ -170,10 +170,8 @@ class SignatureTest {
     @SignedAs("Second")
     record Second(String text) {}
     Signed<First> first = KEYS.signer().sign(new First("x"));
-    assertThatThrownBy(
-            () ->
-                KEYS.verifier()
-                    .verify(new Signed<>(new Second("x"), first.keyId(), first.signature())))
+    assertThatThrownBy(() ->
+            KEYS.verifier().verify(new Signed<>(new Second("x"), first.keyId(), first.signature())))
         .isInstanceOf(RunbookException.class);
   }
 

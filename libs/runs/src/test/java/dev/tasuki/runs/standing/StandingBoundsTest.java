@@ -56,17 +56,17 @@ final class StandingBoundsTest {
       delimiter = '|',
       textBlock =
           """
-      shop, cart | "cart"           | true
-      shop、cart | "cart"           | true
-      shop       | "shop-2"         | false
-      shop,cart  | ["shop", "cart"] | true
-      shop,cart  | ["shop", "etc"]  | false
-      shop       | []               | false
-      1..5       | 5                | true
-      1..5       | 5.5              | false
-      1..5       | 0                | false
-      *          | []               | true
-      """)
+          shop, cart | "cart"           | true
+          shop、cart | "cart"           | true
+          shop       | "shop-2"         | false
+          shop,cart  | ["shop", "cart"] | true
+          shop,cart  | ["shop", "etc"]  | false
+          shop       | []               | false
+          1..5       | 5                | true
+          1..5       | 5.5              | false
+          1..5       | 0                | false
+          *          | []               | true
+          """)
   void aBoundAllowsOnlyWhatItNames(String bound, String json, boolean allowed) {
     assertThat(ValueBound.parse(bound).allows(Optional.of(Json.read(json, Object.class))))
         .isEqualTo(allowed);
@@ -199,12 +199,11 @@ final class StandingBoundsTest {
                 .getFirst()
                 .timesUsed())
         .isEqualTo(2);
-    assertThatThrownBy(
-            () ->
-                used.after(
-                    new StandingEvent.Used(
-                        "sa-1", 1, new RootRun("first", "again"), "first", "digest", pods),
-                    NOW))
+    assertThatThrownBy(() ->
+            used.after(
+                new StandingEvent.Used(
+                    "sa-1", 1, new RootRun("first", "again"), "first", "digest", pods),
+                NOW))
         .hasMessageContaining("current uses");
     assertThatThrownBy(() -> used.after(use("second", pods), TERMS.until()))
         .hasMessageContaining("expired");
@@ -216,30 +215,29 @@ final class StandingBoundsTest {
       delimiter = '|',
       textBlock =
           """
-      r stop a, r start a                                          | 1
-      r each.0/stop a, r each.0/start a, r each.1/stop b           | 2
-      r first.0/stop a, r first.1/stop b, r then.0/start b         | 2
-      r orders.0/refund db, r orders.1/refund db, r report db      | 2
-      r:orders.0 refund db, r:orders.1 refund db                   | 2
-      r each.0/in.0/x a, r each.0/in.1/x a, r each.1/in.0/x a      | 3
-      """)
+          r stop a, r start a                                          | 1
+          r each.0/stop a, r each.0/start a, r each.1/stop b           | 2
+          r first.0/stop a, r first.1/stop b, r then.0/start b         | 2
+          r orders.0/refund db, r orders.1/refund db, r report db      | 2
+          r:orders.0 refund db, r:orders.1 refund db                   | 2
+          r each.0/in.0/x a, r each.0/in.1/x a, r each.1/in.0/x a      | 3
+          """)
   void stepsAtOnePlaceShareAnObjectButAStepThatComesAgainCountsAgain(String calls, int objects) {
     List<String> keys =
         Stream.of(calls.split(", ", -1))
             .map(call -> call.split(" ", -1))
-            .flatMap(
-                call ->
-                    new BoundedChange(
-                            call[1],
-                            "script.run",
-                            Risk.DISRUPTIVE,
-                            "none",
-                            false,
-                            new TreeMap<>(Map.of("runner", "web", "host", call[2])),
-                            List.of("env"),
-                            new TreeMap<>(),
-                            List.of("runner", "host"))
-                        .objects(call[0]).stream())
+            .flatMap(call ->
+                new BoundedChange(
+                        call[1],
+                        "script.run",
+                        Risk.DISRUPTIVE,
+                        "none",
+                        false,
+                        new TreeMap<>(Map.of("runner", "web", "host", call[2])),
+                        List.of("env"),
+                        new TreeMap<>(),
+                        List.of("runner", "host"))
+                    .objects(call[0]).stream())
             .toList();
 
     assertThat(BoundedChange.count(keys)).isEqualTo(objects);

@@ -261,13 +261,12 @@ class FindingCardTest {
             SeriesChart.of(
                 finding, List.of(NOON.plusSeconds(120), NOON.plusSeconds(900)), Locale.ENGLISH))
         .singleElement()
-        .satisfies(
-            chart -> {
-              assertThat(chart.points()).isEqualTo("0.0,75.0 200.0,0.0 400.0,0.0 600.0,75.0");
-              assertThat(chart.onset()).hasValue(200);
-              assertThat(chart.changes()).containsExactly(400.0);
-              assertThat(List.of(chart.highest(), chart.last())).containsExactly("2s", "500ms");
-            });
+        .satisfies(chart -> {
+          assertThat(chart.points()).isEqualTo("0.0,75.0 200.0,0.0 400.0,0.0 600.0,75.0");
+          assertThat(chart.onset()).hasValue(200);
+          assertThat(chart.changes()).containsExactly(400.0);
+          assertThat(List.of(chart.highest(), chart.last())).containsExactly("2s", "500ms");
+        });
   }
 
   @Test

@@ -147,20 +147,20 @@ class FinishedDiagnosisTest {
     assertThat(text(view, Locale.ENGLISH))
         .contains(
             """
-      Object     shop/Deployment/api
-      Impact     35% of requests fail.
-      Cause      Revision 4 crashes.
-      Evidence   12 × \uFFFD[2Jpanic
-      Basis      It began with the failures.
-      Route      Service/api → Deployment/api
-      Advice     A fix would roll back.
-                 4 → 3
-      Unchecked  events
-      Inspect    kubectl describe Deployment/api -n shop
-                 kubectl logs api-1 -c app -n shop
-      Changed    nothing
-      Next       ./tasuki fix 7f3ak29q5d   (Roll back api)
-      """)
+            Object     shop/Deployment/api
+            Impact     35% of requests fail.
+            Cause      Revision 4 crashes.
+            Evidence   12 × \uFFFD[2Jpanic
+            Basis      It began with the failures.
+            Route      Service/api → Deployment/api
+            Advice     A fix would roll back.
+                       4 → 3
+            Unchecked  events
+            Inspect    kubectl describe Deployment/api -n shop
+                       kubectl logs api-1 -c app -n shop
+            Changed    nothing
+            Next       ./tasuki fix 7f3ak29q5d   (Roll back api)
+            """)
         .doesNotContain(paragraph.english());
     assertThat(text(view, Locale.JAPANESE))
         .containsPattern("原因 +リビジョン 4 が")

@@ -76,11 +76,10 @@ public final class SlackApp {
                     Text.of("chat.app.shortcut.about").in(language)))));
     Map<String, Object> interactivity = new LinkedHashMap<>();
     interactivity.put("is_enabled", true);
-    starter.ifPresent(
-        url -> {
-          interactivity.put("request_url", url + INTERACTIVITY);
-          interactivity.put("message_menu_options_url", url + INTERACTIVITY);
-        });
+    starter.ifPresent(url -> {
+      interactivity.put("request_url", url + INTERACTIVITY);
+      interactivity.put("message_menu_options_url", url + INTERACTIVITY);
+    });
     Map<String, Object> settings = new LinkedHashMap<>();
     settings.put("interactivity", interactivity);
     settings.put("socket_mode_enabled", starter.isEmpty());

@@ -81,14 +81,13 @@ record IncidentCardBlocks(
 
   private String commander() {
     return view.commander()
-        .map(
-            it ->
-                Text.of(
-                        view.unconfirmed()
-                            ? "chat.incident.card.commander.unconfirmed"
-                            : "chat.incident.card.commander",
-                        line(it.by()))
-                    .in(language))
+        .map(it ->
+            Text.of(
+                    view.unconfirmed()
+                        ? "chat.incident.card.commander.unconfirmed"
+                        : "chat.incident.card.commander",
+                    line(it.by()))
+                .in(language))
         .orElse(Text.of("chat.incident.card.commander.none").in(language));
   }
 
@@ -100,13 +99,12 @@ record IncidentCardBlocks(
     }
     return SuspectedCause.of(view, language).stream()
         .findFirst()
-        .map(
-            it ->
-                Text.of(
-                        "chat.incident.card.suspected",
-                        SlackText.said(it.text(), LONGEST_UPDATE),
-                        finder(it.run()))
-                    .in(language));
+        .map(it ->
+            Text.of(
+                    "chat.incident.card.suspected",
+                    SlackText.said(it.text(), LONGEST_UPDATE),
+                    finder(it.run()))
+                .in(language));
   }
 
   private String finder(IncidentRun run) {
@@ -120,23 +118,13 @@ record IncidentCardBlocks(
   private List<String> updates() {
     return Stream.concat(
             view.news().stream()
-                .map(
-                    it ->
-                        update(
-                            "chat.incident.card.update",
-                            it.by(),
-                            it.at(),
-                            it.text(),
-                            LONGEST_UPDATE)),
+                .map(it ->
+                    update(
+                        "chat.incident.card.update", it.by(), it.at(), it.text(), LONGEST_UPDATE)),
             view.lastCustomerUpdate().stream()
-                .map(
-                    it ->
-                        update(
-                            "chat.incident.card.customers",
-                            it.by(),
-                            it.at(),
-                            it.text(),
-                            LONGEST_LINE)))
+                .map(it ->
+                    update(
+                        "chat.incident.card.customers", it.by(), it.at(), it.text(), LONGEST_LINE)))
         .toList();
   }
 
@@ -176,13 +164,12 @@ record IncidentCardBlocks(
     }
     view.duties().stream()
         .filter(clock -> clock.answered().isEmpty())
-        .map(
-            it ->
-                Text.of(
-                        "chat.incident.card.duty",
-                        line(it.duty().recipient(language)),
-                        SlackText.date(it.deadline()))
-                    .in(language))
+        .map(it ->
+            Text.of(
+                    "chat.incident.card.duty",
+                    line(it.duty().recipient(language)),
+                    SlackText.date(it.deadline()))
+                .in(language))
         .forEach(needs::add);
     view.newsDue()
         .filter(this::overdue)

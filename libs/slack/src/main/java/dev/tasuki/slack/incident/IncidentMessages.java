@@ -117,9 +117,8 @@ public final class IncidentMessages {
         Block.Context.of(
             console
                 .report(view.id())
-                .map(
-                    address ->
-                        SlackText.link(address, Text.of("chat.incident.report.open").in(language)))
+                .map(address ->
+                    SlackText.link(address, Text.of("chat.incident.report.open").in(language)))
                 .orElse(
                     Text.of(
                             "chat.incident.report.pdf",
@@ -207,10 +206,8 @@ public final class IncidentMessages {
   private Optional<Block> open(IncidentView view) {
     return console
         .incident(view.id())
-        .map(
-            address ->
-                Block.Context.of(
-                    SlackText.link(address, Text.of("chat.incident.open").in(language))));
+        .map(address ->
+            Block.Context.of(SlackText.link(address, Text.of("chat.incident.open").in(language))));
   }
 
   /** For the usual channel: where to go. */

@@ -195,11 +195,10 @@ public final class ApprovalRequestMessage {
       view.start()
           .alert()
           .filter(alert -> !view.progress().wrong().contains(alert.name()))
-          .ifPresent(
-              alert ->
-                  lines.add(
-                      Text.of("chat.question.alert", SlackText.line(alert.inWords(), LONGEST))
-                          .in(language)));
+          .ifPresent(alert ->
+              lines.add(
+                  Text.of("chat.question.alert", SlackText.line(alert.inWords(), LONGEST))
+                      .in(language)));
     }
     if (view.start().agent().isPresent()
         || (RunMessage.hasOwnReason(view)

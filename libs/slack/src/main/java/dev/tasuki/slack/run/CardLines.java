@@ -36,12 +36,11 @@ final class CardLines {
   /** Several in a line. */
   static List<String> of(List<CardRow> rows) {
     return rows.stream()
-        .map(
-            row ->
-                "*"
-                    + row.label()
-                    + ":* "
-                    + SlackText.dated(SlackText.line(row.text(), LONGEST), LONGEST_MARKUP))
+        .map(row ->
+            "*"
+                + row.label()
+                + ":* "
+                + SlackText.dated(SlackText.line(row.text(), LONGEST), LONGEST_MARKUP))
         .gather(Gatherers.windowFixed(IN_A_LINE))
         .map(line -> String.join(" · ", line))
         .toList();

@@ -77,10 +77,9 @@ public record FindingLines(RunView view, FindingCard card, Locale language) {
   public boolean tellWhatIsWrong() {
     return view.start()
         .alert()
-        .filter(
-            alert ->
-                List.of(alert.name(), alert.summary(), alert.name() + ": " + alert.summary())
-                    .contains(view.progress().wrong()))
+        .filter(alert ->
+            List.of(alert.name(), alert.summary(), alert.name() + ": " + alert.summary())
+                .contains(view.progress().wrong()))
         .isPresent();
   }
 

@@ -17,11 +17,10 @@ public record LeftOpenMessage(Locale language, MessageContext around) {
   public SlackMessage of(RunView view) {
     String text =
         view.leftOpen()
-            .map(
-                warning ->
-                    SlackText.said(StepTitles.of(view).in(warning).in(language), 1000)
-                        + " "
-                        + around.mentions().ordering(view))
+            .map(warning ->
+                SlackText.said(StepTitles.of(view).in(warning).in(language), 1000)
+                    + " "
+                    + around.mentions().ordering(view))
             .orElseGet(() -> Text.of("left-open.closed").in(language));
     return SlackMessage.of(
         text,

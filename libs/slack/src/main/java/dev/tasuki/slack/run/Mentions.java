@@ -80,9 +80,8 @@ public final class Mentions {
     List<String> owners = owners(view);
     List<Member> near =
         people.get().members().values().stream()
-            .filter(
-                member ->
-                    member.name().equals(view.start().accountable().name()) || in(member, owners))
+            .filter(member ->
+                member.name().equals(view.start().accountable().name()) || in(member, owners))
             .filter(member -> may(member, view))
             .toList();
     List<Member> called =
@@ -140,11 +139,10 @@ public final class Mentions {
         .limit(MOST)
         .forEach(user -> words.add("<@" + user + ">"));
     groups.stream()
-        .flatMap(
-            name ->
-                Optional.ofNullable(people.get().groups().get(name))
-                    .flatMap(Group::slackGroup)
-                    .stream())
+        .flatMap(name ->
+            Optional.ofNullable(people.get().groups().get(name))
+                .flatMap(Group::slackGroup)
+                .stream())
         .forEach(id -> words.add("<!subteam^" + id + ">"));
     if (words.isEmpty() || called.size() > MOST) {
       groups.forEach(group -> words.add(SlackText.line(group, 100)));

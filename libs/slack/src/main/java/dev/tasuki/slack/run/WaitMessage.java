@@ -73,12 +73,11 @@ public final class WaitMessage {
         switch (wait) {
           case Wait.Order(var held) ->
               held.wayWords().stream()
-                  .map(
-                      way ->
-                          Block.Button.of(
-                              HeldCard.Way.of(view, held, way, language).label(),
-                              RunButtons.way(way),
-                              StepReference.text(view, held.path(), held.revision())))
+                  .map(way ->
+                      Block.Button.of(
+                          HeldCard.Way.of(view, held, way, language).label(),
+                          RunButtons.way(way),
+                          StepReference.text(view, held.path(), held.revision())))
                   .toList();
           case Wait.Answer(var form) ->
               List.of(
@@ -114,17 +113,16 @@ public final class WaitMessage {
     List<String> lines = new ArrayList<>(List.of(text));
     view.answers().stream()
         .filter(answer -> !answer.atGate() && key.about().equals(keyOf(answer)))
-        .forEach(
-            answer ->
-                lines.add(
-                    Text.of(
-                                "chat.wait.by." + answer.what(),
-                                SlackText.line(answer.person(), 100),
-                                SlackText.date(answer.at()))
-                            .in(language)
-                        + (answer.reason().isEmpty()
-                            ? ""
-                            : ": " + SlackText.line(answer.reason(), LONGEST))));
+        .forEach(answer ->
+            lines.add(
+                Text.of(
+                            "chat.wait.by." + answer.what(),
+                            SlackText.line(answer.person(), 100),
+                            SlackText.date(answer.at()))
+                        .in(language)
+                    + (answer.reason().isEmpty()
+                        ? ""
+                        : ": " + SlackText.line(answer.reason(), LONGEST))));
     return SlackMessage.of(text, Lines.sections(lines));
   }
 

@@ -38,11 +38,10 @@ public final class NearestName {
   public static Optional<Text> hint(String written, Collection<String> known, Text what) {
     return of(written, known)
         .map(NearestName::proposal)
-        .or(
-            () ->
-                known.isEmpty() || known.size() > 30
-                    ? Optional.empty()
-                    : Optional.of(Text.of("name.known", what, String.join(", ", known))));
+        .or(() ->
+            known.isEmpty() || known.size() > 30
+                ? Optional.empty()
+                : Optional.of(Text.of("name.known", what, String.join(", ", known))));
   }
 
   /** Asks whether this name was meant. */

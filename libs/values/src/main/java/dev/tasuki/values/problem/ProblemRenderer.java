@@ -58,9 +58,8 @@ public final class ProblemRenderer {
     problem
         .hintText()
         .map(hint -> printable(hint.in(language)))
-        .ifPresent(
-            hint ->
-                text.append("  ").append(Text.of("problem.hint", hint).in(language)).append('\n'));
+        .ifPresent(hint ->
+            text.append("  ").append(Text.of("problem.hint", hint).in(language)).append('\n'));
   }
 
   private static void appendLine(StringBuilder text, Place place, String line) {

@@ -52,12 +52,11 @@ public final class AbsentFields {
   private void compare(Object completed, @Nullable Object given) {
     if (completed instanceof Map<?, ?> record) {
       sorted(record)
-          .forEach(
-              (name, field) -> {
-                Object sent = given instanceof Map<?, ?> fields ? fields.get(name) : null;
-                bits.set(position++, sent == null);
-                compare(field, sent);
-              });
+          .forEach((name, field) -> {
+            Object sent = given instanceof Map<?, ?> fields ? fields.get(name) : null;
+            bits.set(position++, sent == null);
+            compare(field, sent);
+          });
     } else if (completed instanceof List<?> items) {
       for (int i = 0; i < items.size(); i++) {
         compare(items.get(i), given instanceof List<?> sent ? sent.get(i) : null);

@@ -69,10 +69,9 @@ public final class Kept {
       case Map<?, ?> map -> entries(AbsentFields.restored(map));
       default ->
           Values.fromCel(json)
-              .orElseThrow(
-                  () ->
-                      new RunbookException(
-                          RunbookError.EXPRESSION_INVALID, Text.of("value.kept-unknown")));
+              .orElseThrow(() ->
+                  new RunbookException(
+                      RunbookError.EXPRESSION_INVALID, Text.of("value.kept-unknown")));
     };
   }
 

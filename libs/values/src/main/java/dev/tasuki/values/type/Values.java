@@ -144,12 +144,11 @@ public final class Values {
       case List<?> list -> list.stream().filter(Values::present).map(item -> toJson(item)).toList();
       case Map<?, ?> map -> {
         SortedMap<String, Object> json = new TreeMap<>();
-        map.forEach(
-            (key, item) -> {
-              if (present(item)) {
-                json.put(key.toString(), toJson(item));
-              }
-            });
+        map.forEach((key, item) -> {
+          if (present(item)) {
+            json.put(key.toString(), toJson(item));
+          }
+        });
         yield Collections.unmodifiableSortedMap(json);
       }
       default -> value;
@@ -186,11 +185,10 @@ public final class Values {
     }
     if (value instanceof String text) {
       return DurationText.parse(text)
-          .orElseThrow(
-              () ->
-                  new RunbookException(
-                      RunbookError.EXPRESSION_INVALID,
-                      DurationText.complaint("the duration", bounded(text))));
+          .orElseThrow(() ->
+              new RunbookException(
+                  RunbookError.EXPRESSION_INVALID,
+                  DurationText.complaint("the duration", bounded(text))));
     }
     throw mismatch(value, Text.of("value.expected-duration"));
   }

@@ -23,16 +23,15 @@ public final class VisibleText {
   public static String of(String text) {
     StringBuilder visible = new StringBuilder();
     text.codePoints()
-        .forEach(
-            point -> {
-              switch (point) {
-                case '\n' -> visible.append("\\n");
-                case '\r' -> visible.append("\\r");
-                case '\t' -> visible.append("\\t");
-                case 0x00A0, 0x200B, 0x202F, 0xFEFF -> visible.append("\\u%04X".formatted(point));
-                default -> visible.appendCodePoint(point);
-              }
-            });
+        .forEach(point -> {
+          switch (point) {
+            case '\n' -> visible.append("\\n");
+            case '\r' -> visible.append("\\r");
+            case '\t' -> visible.append("\\t");
+            case 0x00A0, 0x200B, 0x202F, 0xFEFF -> visible.append("\\u%04X".formatted(point));
+            default -> visible.appendCodePoint(point);
+          }
+        });
     return visible.toString();
   }
 }

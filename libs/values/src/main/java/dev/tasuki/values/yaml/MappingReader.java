@@ -136,68 +136,63 @@ public final class MappingReader {
 
   public Optional<Boolean> bool(String key) {
     return find(key)
-        .flatMap(
-            value -> {
-              if (value instanceof Scalar scalar && scalar.value() instanceof Boolean bool) {
-                return Optional.of(bool);
-              }
-              problems.add(
-                  wrongKind(Text.of("subject.quoted", key), value, Text.of("expected.bool")));
-              return Optional.empty();
-            });
+        .flatMap(value -> {
+          if (value instanceof Scalar scalar && scalar.value() instanceof Boolean bool) {
+            return Optional.of(bool);
+          }
+          problems.add(wrongKind(Text.of("subject.quoted", key), value, Text.of("expected.bool")));
+          return Optional.empty();
+        });
   }
 
   /** A whole number from {@code min} to {@code max}. */
   public Optional<Long> whole(String key, long min, long max) {
     return find(key)
-        .flatMap(
-            value -> {
-              if (!(value instanceof Scalar scalar) || !(scalar.value() instanceof Long number)) {
-                problems.add(
-                    wrongKind(Text.of("subject.quoted", key), value, Text.of("expected.whole")));
-                return Optional.empty();
-              }
-              if (number < min || number > max) {
-                problems.add(
-                    Problem.error(
-                        RunbookError.VALUE_OUT_OF_BOUNDS,
-                        value.place(),
-                        Text.of("value.out-of-bounds", key, number, min, max)));
-                return Optional.empty();
-              }
-              return Optional.of(number);
-            });
+        .flatMap(value -> {
+          if (!(value instanceof Scalar scalar) || !(scalar.value() instanceof Long number)) {
+            problems.add(
+                wrongKind(Text.of("subject.quoted", key), value, Text.of("expected.whole")));
+            return Optional.empty();
+          }
+          if (number < min || number > max) {
+            problems.add(
+                Problem.error(
+                    RunbookError.VALUE_OUT_OF_BOUNDS,
+                    value.place(),
+                    Text.of("value.out-of-bounds", key, number, min, max)));
+            return Optional.empty();
+          }
+          return Optional.of(number);
+        });
   }
 
   /** A duration such as {@code 90s} or {@code 1h30m}, positive. */
   public Optional<Duration> duration(String key) {
     return scalar(key)
-        .flatMap(
-            scalar -> {
-              Optional<Duration> duration = DurationText.parse(scalar.text());
-              if (duration.isEmpty() || duration.get().isNegative()) {
-                problems.add(
-                    Problem.error(
-                        RunbookError.VALUE_WRONG_KIND,
-                        scalar.place(),
-                        DurationText.complaint(key, scalar.text())));
-                return Optional.empty();
-              }
-              return duration;
-            });
+        .flatMap(scalar -> {
+          Optional<Duration> duration = DurationText.parse(scalar.text());
+          if (duration.isEmpty() || duration.get().isNegative()) {
+            problems.add(
+                Problem.error(
+                    RunbookError.VALUE_WRONG_KIND,
+                    scalar.place(),
+                    DurationText.complaint(key, scalar.text())));
+            return Optional.empty();
+          }
+          return duration;
+        });
   }
 
   /** One of a few words; the nearest one is proposed for any other. */
   public <E> Optional<E> word(String key, SortedMap<String, E> words) {
     return scalar(key)
-        .flatMap(
-            scalar -> {
-              Optional<E> meaning = Optional.ofNullable(words.get(scalar.text()));
-              if (meaning.isEmpty()) {
-                problems.add(unknownWord(key, scalar, words));
-              }
-              return meaning;
-            });
+        .flatMap(scalar -> {
+          Optional<E> meaning = Optional.ofNullable(words.get(scalar.text()));
+          if (meaning.isEmpty()) {
+            problems.add(unknownWord(key, scalar, words));
+          }
+          return meaning;
+        });
   }
 
   private static <E> Problem unknownWord(String key, Scalar scalar, SortedMap<String, E> words) {
@@ -214,15 +209,13 @@ public final class MappingReader {
   /** The items of a list; none if it is left out. */
   public List<YamlNode> list(String key) {
     return find(key)
-        .map(
-            value -> {
-              if (value instanceof Listing list) {
-                return list.items();
-              }
-              problems.add(
-                  wrongKind(Text.of("subject.quoted", key), value, Text.of("yaml.kind.list")));
-              return List.<YamlNode>of();
-            })
+        .map(value -> {
+          if (value instanceof Listing list) {
+            return list.items();
+          }
+          problems.add(wrongKind(Text.of("subject.quoted", key), value, Text.of("yaml.kind.list")));
+          return List.<YamlNode>of();
+        })
         .orElse(List.of());
   }
 
@@ -246,15 +239,13 @@ public final class MappingReader {
   /** The entries of a mapping, in the order of the file; none if it is left out. */
   public List<Entry> entries(String key) {
     return find(key)
-        .map(
-            value -> {
-              if (value instanceof Mapping map) {
-                return map.entries();
-              }
-              problems.add(
-                  wrongKind(Text.of("subject.quoted", key), value, Text.of("expected.names")));
-              return List.<Entry>of();
-            })
+        .map(value -> {
+          if (value instanceof Mapping map) {
+            return map.entries();
+          }
+          problems.add(wrongKind(Text.of("subject.quoted", key), value, Text.of("expected.names")));
+          return List.<Entry>of();
+        })
         .orElse(List.of());
   }
 

@@ -62,11 +62,10 @@ public final class Misreadings {
             .collect(Collectors.toSet());
     return problems.stream()
         // An error in the same place says more than that the YAML is odd.
-        .filter(
-            problem ->
-                problem.severity() == Severity.ERROR
-                    || problem.code() != RunbookError.YAML_SYNTAX
-                    || !errors.contains(problem.place()))
+        .filter(problem ->
+            problem.severity() == Severity.ERROR
+                || problem.code() != RunbookError.YAML_SYNTAX
+                || !errors.contains(problem.place()))
         .map(problem -> named(problem, sources))
         .toList();
   }
@@ -97,13 +96,12 @@ public final class Misreadings {
     Optional<Early> early = QuotedText.early(line);
     return early
         .filter(quote -> quote.begin() < to)
-        .map(
-            quote ->
-                Text.of(
-                    "quote.ends-early",
-                    quote.quote(),
-                    line.codePointCount(0, quote.at()) + 1,
-                    quote.correction()));
+        .map(quote ->
+            Text.of(
+                "quote.ends-early",
+                quote.quote(),
+                line.codePointCount(0, quote.at()) + 1,
+                quote.correction()));
   }
 
   private Optional<Text> comma() {

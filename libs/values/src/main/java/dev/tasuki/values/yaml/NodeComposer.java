@@ -164,16 +164,15 @@ final class NodeComposer {
           case CollectionStartEvent collection -> collection.getTag();
           default -> Optional.empty();
         };
-    tag.ifPresent(
-        name ->
-            problems.add(
-                Problem.error(
-                        RunbookError.YAML_FEATURE,
-                        place,
-                        Text.of(
-                            "language.unsupported",
-                            Text.of("language.tag", name.replace("tag:yaml.org,2002:", "!!"))))
-                    .withHint(Text.of("bang.quote.hint"))));
+    tag.ifPresent(name ->
+        problems.add(
+            Problem.error(
+                    RunbookError.YAML_FEATURE,
+                    place,
+                    Text.of(
+                        "language.unsupported",
+                        Text.of("language.tag", name.replace("tag:yaml.org,2002:", "!!"))))
+                .withHint(Text.of("bang.quote.hint"))));
   }
 
   private void feature(Place place, Text what) {

@@ -40,11 +40,10 @@ class TextKeysTest {
 
   private static final List<String> LABELS =
       Bundles.LABELS.stream()
-          .flatMap(
-              name ->
-                  read(BUNDLES.resolve("label/" + name + "_en.properties"))
-                      .stringPropertyNames()
-                      .stream())
+          .flatMap(name ->
+              read(BUNDLES.resolve("label/" + name + "_en.properties"))
+                  .stringPropertyNames()
+                  .stream())
           .toList();
 
   @Test
@@ -92,10 +91,9 @@ class TextKeysTest {
         || (isLabel(key)
             && IntStream.range(key.indexOf('.'), key.length())
                 .filter(at -> key.charAt(at) == '.')
-                .anyMatch(
-                    at ->
-                        named.contains(key.substring(0, at + 1))
-                            || (at > key.indexOf('.') && named.contains(key.substring(0, at)))));
+                .anyMatch(at ->
+                    named.contains(key.substring(0, at + 1))
+                        || (at > key.indexOf('.') && named.contains(key.substring(0, at)))));
   }
 
   private static boolean isLabel(String key) {
@@ -111,9 +109,8 @@ class TextKeysTest {
   void everyKeyInATemplateExists() throws IOException {
     Pattern key = Pattern.compile("(?:\\.text\\(\"|\"(?=web\\.))([\\w.-]*\\w)\"");
     assertThat(templates())
-        .flatMap(
-            file ->
-                key.matcher(Files.readString(file)).results().map(found -> found.group(1)).toList())
+        .flatMap(file ->
+            key.matcher(Files.readString(file)).results().map(found -> found.group(1)).toList())
         .isNotEmpty()
         .filteredOn(found -> !Text.exists(found))
         .isEmpty();

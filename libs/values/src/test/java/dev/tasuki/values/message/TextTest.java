@@ -34,7 +34,8 @@ class TextTest {
     assertThat(Json.write(found))
         .isEqualTo(
             """
-        {"summary":{"en":"2 cases","ja":"ケース 2 件"},"leads":[{"en":"a b","ja":"a b"}]}""");
+            {"summary":{"en":"2 cases","ja":"ケース 2 件"},"leads":[{"en":"a b","ja":"a b"}]}\
+            """);
     assertThat(Text.literal("x".repeat(5000)).rendered().in(Locale.JAPANESE)).hasSize(1600);
   }
 
@@ -42,7 +43,8 @@ class TextTest {
   void bothLanguagesAreWrittenAgainExactlyAsAReleaseStoredThem() {
     String stored =
         """
-        {"summary":{"en":" a\\nb","ja":""},"leads":[],"harm":{"en":"","ja":"あ。 い"}}""";
+        {"summary":{"en":" a\\nb","ja":""},"leads":[],"harm":{"en":"","ja":"あ。 い"}}\
+        """;
     Found found = Json.read(stored, Found.class);
 
     assertThat(Json.write(found)).isEqualTo(stored);

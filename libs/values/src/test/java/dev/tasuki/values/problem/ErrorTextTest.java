@@ -15,11 +15,10 @@ class ErrorTextTest {
   void whatPeopleAreRefusedWithHasAJapaneseMeaning() {
     assertThat(Arrays.stream(RunbookError.values()))
         .filteredOn(error -> error.category() != ErrorCategory.AUTHOR)
-        .allSatisfy(
-            error ->
-                assertThat(ErrorText.meaning(error))
-                    .as("meanings_ja.properties: %s", error.id())
-                    .isNotEqualTo(error.meaning()));
+        .allSatisfy(error ->
+            assertThat(ErrorText.meaning(error))
+                .as("meanings_ja.properties: %s", error.id())
+                .isNotEqualTo(error.meaning()));
   }
 
   @Test

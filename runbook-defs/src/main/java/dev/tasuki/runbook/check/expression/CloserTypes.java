@@ -282,11 +282,9 @@ public final class CloserTypes {
         && program
             .facts(action)
             .map(ContractFacts::constants)
-            .flatMap(
-                constants ->
-                    ReviewedKinds.wholeVersion(
-                        constants.getOrDefault("apiVersion", ""),
-                        constants.getOrDefault("kind", "")))
+            .flatMap(constants ->
+                ReviewedKinds.wholeVersion(
+                    constants.getOrDefault("apiVersion", ""), constants.getOrDefault("kind", "")))
             .isPresent();
   }
 
@@ -331,11 +329,10 @@ public final class CloserTypes {
       return program
           .names()
           .variable(field.name(), scope.frame())
-          .flatMap(
-              placed ->
-                  placed.step() instanceof Step.Set set
-                      ? given(set.values(), field.name(), program.scopes().of(placed))
-                      : Optional.empty());
+          .flatMap(placed ->
+              placed.step() instanceof Step.Set set
+                  ? given(set.values(), field.name(), program.scopes().of(placed))
+                  : Optional.empty());
     }
     if (field.of() instanceof ExpressionTree.Name root && root.name().equals("result")) {
       // Where something is kept, conditions see that; what is kept sees the whole answer.

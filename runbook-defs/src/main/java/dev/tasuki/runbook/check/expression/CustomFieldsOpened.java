@@ -18,15 +18,14 @@ final class CustomFieldsOpened implements ExpressionRule {
       unsure(field, types)
           .filter(unsure -> unsure.reading() == Reading.PLAIN)
           .filter(unsure -> !expression.asksFor(unsure))
-          .ifPresent(
-              unsure ->
-                  expression.warning(
-                      RunbookError.REFERENCE_UNKNOWN,
-                      unsure,
-                      Text.of("custom-resource.field-may-be-absent", unsure.name()),
-                      Text.of(
-                          "custom-resource.field-may-be-absent.hint",
-                          opened(field, unsure) + ".orValue(…)")));
+          .ifPresent(unsure ->
+              expression.warning(
+                  RunbookError.REFERENCE_UNKNOWN,
+                  unsure,
+                  Text.of("custom-resource.field-may-be-absent", unsure.name()),
+                  Text.of(
+                      "custom-resource.field-may-be-absent.hint",
+                      opened(field, unsure) + ".orValue(…)")));
     }
   }
 

@@ -160,13 +160,12 @@ public final class ExpressionCheck {
               ValueType.Dyn _ ->
               Optional.empty();
         };
-    hint.ifPresent(
-        next ->
-            subject.error(
-                RunbookError.EXPRESSION_INVALID,
-                scalar.placeOf(code.offset(), code.text().length()),
-                Text.of("expression.not-text", code.text().strip(), TypeText.of(type)),
-                next));
+    hint.ifPresent(next ->
+        subject.error(
+            RunbookError.EXPRESSION_INVALID,
+            scalar.placeOf(code.offset(), code.text().length()),
+            Text.of("expression.not-text", code.text().strip(), TypeText.of(type)),
+            next));
     return hint.isEmpty();
   }
 
@@ -201,9 +200,8 @@ public final class ExpressionCheck {
       }
       result
           .tree()
-          .ifPresent(
-              tree ->
-                  new WrittenExpression(subject, scalar, scope, text, offset).check(tree, used));
+          .ifPresent(tree ->
+              new WrittenExpression(subject, scalar, scope, text, offset).check(tree, used));
       return Optional.of(result.type());
     }
     Optional<LookAlikes.Sign> sign = LookAlikes.inExpression(text);

@@ -87,13 +87,12 @@ public final class ExpressionsFit implements Rule {
       new ExpressionCheck(subject, written, scope)
           .template()
           .filter(type -> !(type instanceof ValueType.Structure it && it.name().equals(Offer.TYPE)))
-          .ifPresent(
-              type ->
-                  subject.add(
-                      Problem.error(
-                          RunbookError.EXPRESSION_INVALID,
-                          written.place(),
-                          Text.of("finish.offer-wrong-type", TypeText.of(type)))));
+          .ifPresent(type ->
+              subject.add(
+                  Problem.error(
+                      RunbookError.EXPRESSION_INVALID,
+                      written.place(),
+                      Text.of("finish.offer-wrong-type", TypeText.of(type)))));
     }
 
     private void finding(Part part, FinishFinding.Stated stated, Scope scope) {
@@ -115,16 +114,15 @@ public final class ExpressionsFit implements Rule {
       Scope atEnd = subject.scopes().atEnd(node);
       block
           .outputs()
-          .forEach(
-              (name, value) -> {
-                if (!atEnd.over(value.text()).check(value.text()).complaints().isEmpty()) {
-                  subject.error(
-                      RunbookError.EXPRESSION_INVALID,
-                      subject.sources().place(block, "run"),
-                      Text.of("block.output-unavailable", block.block(), name, value.text()),
-                      Text.of("block.output-unavailable.hint"));
-                }
-              });
+          .forEach((name, value) -> {
+            if (!atEnd.over(value.text()).check(value.text()).complaints().isEmpty()) {
+              subject.error(
+                  RunbookError.EXPRESSION_INVALID,
+                  subject.sources().place(block, "run"),
+                  Text.of("block.output-unavailable", block.block(), name, value.text()),
+                  Text.of("block.output-unavailable.hint"));
+            }
+          });
     }
 
     private void action(Part part, Step.Action action, Scope scope) {
@@ -140,31 +138,29 @@ public final class ExpressionsFit implements Rule {
       part.text(scope, "evidence");
       action
           .probe()
-          .ifPresent(
-              probe ->
-                  part.condition(
-                      scopes.ofResult(node, scopes.outputs().answer(probe.action(), probe.with())),
-                      "probe",
-                      "happened"));
+          .ifPresent(probe ->
+              part.condition(
+                  scopes.ofResult(node, scopes.outputs().answer(probe.action(), probe.with())),
+                  "probe",
+                  "happened"));
     }
 
     private void loop(Part part, Scope scope) {
       items(subject.sources().node(node.step(), "foreach", "in"), scope);
       part.value(scope, "foreach", "in")
           .filter(type -> !(type instanceof ValueType.Listing) && !(type instanceof ValueType.Dyn))
-          .ifPresent(
-              type -> {
-                Problem problem =
-                    Problem.error(
-                        RunbookError.EXPRESSION_INVALID,
-                        subject.sources().place(node.step(), "foreach", "in"),
-                        Text.of("loop.not-a-list", TypeText.of(type)));
-                subject.add(
-                    type instanceof ValueType.Maybe
-                        ? problem.withHint(
-                            Text.of("absent.value").then(Text.of("absent.hint", ".orValue([])")))
-                        : problem);
-              });
+          .ifPresent(type -> {
+            Problem problem =
+                Problem.error(
+                    RunbookError.EXPRESSION_INVALID,
+                    subject.sources().place(node.step(), "foreach", "in"),
+                    Text.of("loop.not-a-list", TypeText.of(type)));
+            subject.add(
+                type instanceof ValueType.Maybe
+                    ? problem.withHint(
+                        Text.of("absent.value").then(Text.of("absent.hint", ".orValue([])")))
+                    : problem);
+          });
     }
 
     /** Checks the templates in a literal list. */
@@ -201,24 +197,23 @@ public final class ExpressionsFit implements Rule {
       scalar
           .flatMap(written -> new ExpressionCheck(subject, written, scope).template())
           .filter(given -> !Assignable.to(given, type))
-          .ifPresent(
-              given -> {
-                Problem problem =
-                    Problem.error(
-                        RunbookError.EXPRESSION_INVALID,
-                        scalar.get().place(),
-                        Text.of(
-                            "form.field-wrong-type",
-                            key,
-                            field.parameter().name(),
-                            TypeText.of(given),
-                            TypeText.of(type)));
-                subject.add(
-                    given instanceof ValueType.Maybe
-                        ? problem.withHint(
-                            Text.of("absent.value").then(Text.of("absent.hint", ".orValue(…)")))
-                        : problem);
-              });
+          .ifPresent(given -> {
+            Problem problem =
+                Problem.error(
+                    RunbookError.EXPRESSION_INVALID,
+                    scalar.get().place(),
+                    Text.of(
+                        "form.field-wrong-type",
+                        key,
+                        field.parameter().name(),
+                        TypeText.of(given),
+                        TypeText.of(type)));
+            subject.add(
+                given instanceof ValueType.Maybe
+                    ? problem.withHint(
+                        Text.of("absent.value").then(Text.of("absent.hint", ".orValue(…)")))
+                    : problem);
+          });
     }
   }
 
@@ -247,9 +242,8 @@ public final class ExpressionsFit implements Rule {
       subject
           .sources()
           .scalar(part, path)
-          .ifPresent(
-              scalar ->
-                  new ExpressionCheck(subject, scalar, scope).condition(path[path.length - 1]));
+          .ifPresent(scalar ->
+              new ExpressionCheck(subject, scalar, scope).condition(path[path.length - 1]));
     }
 
     Optional<ValueType> value(Scope scope, String... path) {

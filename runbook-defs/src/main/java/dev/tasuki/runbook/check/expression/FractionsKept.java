@@ -87,13 +87,12 @@ final class FractionsKept implements ExpressionRule {
       Text then,
       Text hint) {
     division(expression, types, operand, 0)
-        .ifPresent(
-            at ->
-                expression.warning(
-                    RunbookError.EXPRESSION_INVALID,
-                    at,
-                    Text.of("fraction.lost", "4 / 5", then),
-                    hint));
+        .ifPresent(at ->
+            expression.warning(
+                RunbookError.EXPRESSION_INVALID,
+                at,
+                Text.of("fraction.lost", "4 / 5", then),
+                hint));
   }
 
   /** The part of this expression whose value is a fraction that was cut off. */

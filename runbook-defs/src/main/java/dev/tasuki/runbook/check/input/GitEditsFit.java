@@ -35,9 +35,8 @@ public record GitEditsFit(Optional<TasukiConfiguration> configuration, boolean g
       if (step.action().equals("git.read")) {
         literal(step.with(), "file")
             .filter(file -> isRefused(step, repository -> repository.allowsReading(file)))
-            .ifPresent(
-                file ->
-                    warn(subject, step, "file", Text.of("git.unreadable-path", file, name(step))));
+            .ifPresent(file ->
+                warn(subject, step, "file", Text.of("git.unreadable-path", file, name(step))));
       } else if (step.action().equals("git.commit")
           && step.with().get("edits") instanceof List<?> edits) {
         for (Object one : edits) {
@@ -55,14 +54,10 @@ public record GitEditsFit(Optional<TasukiConfiguration> configuration, boolean g
     Stream.of(FileEdit.Operator.values())
         .filter(op -> op.word().equals(edit.get("op")))
         .findFirst()
-        .flatMap(
-            op ->
-                op.problemWith(
-                    edit.keySet().stream().map(String::valueOf).collect(Collectors.toSet())))
-        .ifPresent(
-            problem ->
-                subject.error(
-                    RunbookError.INPUT_INVALID, place, problem, Text.of("git.edit.hint")));
+        .flatMap(op ->
+            op.problemWith(edit.keySet().stream().map(String::valueOf).collect(Collectors.toSet())))
+        .ifPresent(problem ->
+            subject.error(RunbookError.INPUT_INVALID, place, problem, Text.of("git.edit.hint")));
   }
 
   private void checkFile(Subject subject, PlacedStep placed, Step.Action step, String file) {

@@ -31,10 +31,8 @@ public final class InputsFit implements Rule {
         new OneCall(subject, node, action.action(), action.with(), List.of()).check();
         action
             .probe()
-            .ifPresent(
-                probe ->
-                    new OneCall(subject, node, probe.action(), probe.with(), List.of("probe"))
-                        .check());
+            .ifPresent(probe ->
+                new OneCall(subject, node, probe.action(), probe.with(), List.of("probe")).check());
       }
     }
   }
@@ -108,10 +106,9 @@ public final class InputsFit implements Rule {
     private boolean isOpen(Scalar written) {
       return subject.kind() == FileKind.BLOCK
           && CallersValue.parameter(written.text())
-              .filter(
-                  name ->
-                      subject.parameters(Optional.empty()).stream()
-                          .anyMatch(one -> one.name().equals(name)))
+              .filter(name ->
+                  subject.parameters(Optional.empty()).stream()
+                      .anyMatch(one -> one.name().equals(name)))
               .isPresent();
     }
 

@@ -64,14 +64,13 @@ public final class NamesConfigured implements Rule {
         .map(url -> URI.create(url).getHost())
         .or(() -> system.setting("host"))
         .filter(Hosts::isLoopback)
-        .ifPresent(
-            host ->
-                call.subject()
-                    .warning(
-                        RunbookError.ADDRESS_REFUSED,
-                        call.place("system"),
-                        Text.of("name.on-loopback", system.name(), host),
-                        Text.of("name.on-loopback.hint")));
+        .ifPresent(host ->
+            call.subject()
+                .warning(
+                    RunbookError.ADDRESS_REFUSED,
+                    call.place("system"),
+                    Text.of("name.on-loopback", system.name(), host),
+                    Text.of("name.on-loopback.hint")));
   }
 
   private void check(ConfiguredList list, String name, Call call) {
@@ -128,12 +127,11 @@ public final class NamesConfigured implements Rule {
     void require(String input, Predicate<String> allowed, String entry) {
       literal(input)
           .filter(allowed.negate())
-          .ifPresent(
-              value ->
-                  report(
-                      input,
-                      Text.of("input.unallowed", entry, input, value),
-                      Text.of("input.unallowed.hint")));
+          .ifPresent(value ->
+              report(
+                  input,
+                  Text.of("input.unallowed", entry, input, value),
+                  Text.of("input.unallowed.hint")));
     }
 
     void report(String input, Text message, Text hint) {

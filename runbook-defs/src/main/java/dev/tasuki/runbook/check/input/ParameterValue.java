@@ -79,14 +79,13 @@ final class ParameterValue {
         .ifPresent(given -> typed(scalar, given, type));
     if (value.isPresent() && Assignable.plain(type) instanceof ValueType.Text) {
       patterns()
-          .forEach(
-              pattern ->
-                  new PatternFit(
-                          subject,
-                          scope,
-                          Text.of("subject.parameter.quoted", parameter.name()),
-                          pattern)
-                      .check(scalar));
+          .forEach(pattern ->
+              new PatternFit(
+                      subject,
+                      scope,
+                      Text.of("subject.parameter.quoted", parameter.name()),
+                      pattern)
+                  .check(scalar));
     }
   }
 

@@ -36,11 +36,10 @@ final class PartlyFixedText {
   private void take(int character) {
     BitSet next = new BitSet();
     reached.stream()
-        .flatMap(
-            state ->
-                pattern.from(state).stream()
-                    .filter(way -> !way.free() && way.takes().test(character))
-                    .mapToInt(PatternReading.Way::to))
+        .flatMap(state ->
+            pattern.from(state).stream()
+                .filter(way -> !way.free() && way.takes().test(character))
+                .mapToInt(PatternReading.Way::to))
         .forEach(next::set);
     reached = next;
     freely();

@@ -52,11 +52,10 @@ public record RunnersAllow(TasukiConfiguration configuration, NamedFiles named) 
           .map(host -> Text.of("runner.on-loopback", call.runner(), host.name()))
           .filter(reported::add)
           .map(why -> new RunnerRefusals.AtInput("runner", why))
-          .ifPresent(
-              refusal ->
-                  subject.add(
-                      problem(subject, call, refusal, RunbookError.ADDRESS_REFUSED)
-                          .withHint(Text.of("name.on-loopback.hint"))));
+          .ifPresent(refusal ->
+              subject.add(
+                  problem(subject, call, refusal, RunbookError.ADDRESS_REFUSED)
+                      .withHint(Text.of("name.on-loopback.hint"))));
     }
   }
 

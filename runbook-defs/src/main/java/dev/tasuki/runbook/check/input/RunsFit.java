@@ -110,9 +110,8 @@ public final class RunsFit implements Rule {
       subject
           .sources()
           .scalar(node.step(), below(path, name))
-          .ifPresent(
-              scalar ->
-                  new ExpressionCheck(subject, scalar, subject.scopes().ofInputs(node)).template());
+          .ifPresent(scalar ->
+              new ExpressionCheck(subject, scalar, subject.scopes().ofInputs(node)).template());
     }
   }
 
@@ -129,18 +128,17 @@ public final class RunsFit implements Rule {
           .program()
           .others()
           .guard(use.guard())
-          .ifPresent(
-              guard ->
-                  new GivenArguments(
-                          subject,
-                          subject.scopes().ofInputs(node),
-                          Text.of("subject.guard.quoted", guard.id()),
-                          guard.parameters())
-                      .check(
-                          use.with(),
-                          name -> sources.node(use, use.guard(), name),
-                          name -> sources.keyPlace(use, use.guard(), name),
-                          sources.place(use)));
+          .ifPresent(guard ->
+              new GivenArguments(
+                      subject,
+                      subject.scopes().ofInputs(node),
+                      Text.of("subject.guard.quoted", guard.id()),
+                      guard.parameters())
+                  .check(
+                      use.with(),
+                      name -> sources.node(use, use.guard(), name),
+                      name -> sources.keyPlace(use, use.guard(), name),
+                      sources.place(use)));
     }
   }
 }

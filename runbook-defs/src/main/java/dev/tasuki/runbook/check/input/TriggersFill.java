@@ -70,16 +70,15 @@ public final class TriggersFill implements Rule {
     subject
         .sources()
         .scalar(trigger, "target")
-        .ifPresent(
-            scalar -> {
-              new ExpressionCheck(subject, scalar, scope).text();
-              new PatternFit(
-                      subject,
-                      scope,
-                      Text.of("subject.quoted", "target"),
-                      ParameterReading.pattern(ParameterType.CLUSTER))
-                  .check(scalar);
-            });
+        .ifPresent(scalar -> {
+          new ExpressionCheck(subject, scalar, scope).text();
+          new PatternFit(
+                  subject,
+                  scope,
+                  Text.of("subject.quoted", "target"),
+                  ParameterReading.pattern(ParameterType.CLUSTER))
+              .check(scalar);
+        });
   }
 
   private static void unknown(Subject subject, Trigger trigger, String name) {

@@ -99,25 +99,23 @@ public final class BranchesApart implements Rule {
   private static void change(
       Subject subject, Map<Meeting, Branch> met, String key, PlacedStep node) {
     meet(met, key, node)
-        .ifPresent(
-            other ->
-                subject.error(
-                    RunbookError.BRANCHES_COLLIDE,
-                    subject.sources().place(node.step(), "action"),
-                    Text.of("branches.same-object", other.step().name(), node.step().name()),
-                    Text.of("branches.same-object.hint")));
+        .ifPresent(other ->
+            subject.error(
+                RunbookError.BRANCHES_COLLIDE,
+                subject.sources().place(node.step(), "action"),
+                Text.of("branches.same-object", other.step().name(), node.step().name()),
+                Text.of("branches.same-object.hint")));
   }
 
   private static void lock(
       Subject subject, Map<Meeting, Branch> met, String lock, PlacedStep node) {
     meet(met, lock, node)
-        .ifPresent(
-            other ->
-                subject.error(
-                    RunbookError.BRANCHES_COLLIDE,
-                    subject.sources().keyPlace(node.step(), "lock"),
-                    Text.of("branches.same-lock", lock),
-                    Text.of("branches.same-lock.hint")));
+        .ifPresent(other ->
+            subject.error(
+                RunbookError.BRANCHES_COLLIDE,
+                subject.sources().keyPlace(node.step(), "lock"),
+                Text.of("branches.same-lock", lock),
+                Text.of("branches.same-lock.hint")));
   }
 
   /**

@@ -50,12 +50,11 @@ public final class CheckedCommands {
     }
     List<String> names = new ArrayList<>(fields(step));
     step.keep()
-        .forEach(
-            (name, kept) -> {
-              if (reads(kept, "result", fields(step))) {
-                names.add(name);
-              }
-            });
+        .forEach((name, kept) -> {
+          if (reads(kept, "result", fields(step))) {
+            names.add(name);
+          }
+        });
     List<String> variables = new ArrayList<>();
     Predicate<Expression> readsOutcome =
         it -> reads(it, "steps." + step.name(), names) || reads(it, "vars", variables);
@@ -69,12 +68,11 @@ public final class CheckedCommands {
       }
       if (later.step() instanceof Step.Set set) {
         set.values()
-            .forEach(
-                (name, value) -> {
-                  if (readsOutcome.test(value)) {
-                    variables.add(name);
-                  }
-                });
+            .forEach((name, value) -> {
+              if (readsOutcome.test(value)) {
+                variables.add(name);
+              }
+            });
       }
     }
     return false;

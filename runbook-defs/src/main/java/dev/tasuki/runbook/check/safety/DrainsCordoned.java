@@ -31,10 +31,9 @@ public final class DrainsCordoned implements Rule {
           && action.action().equals(DRAIN)
           && subject.body().stream()
               .filter(placed -> StepOrder.follows(node, placed))
-              .noneMatch(
-                  placed ->
-                      cordons(subject, placed.step(), action)
-                          && !liftedBetween(subject, placed, node, action))
+              .noneMatch(placed ->
+                  cordons(subject, placed.step(), action)
+                      && !liftedBetween(subject, placed, node, action))
           // A runbook that reads the cordon state is assumed to have the node cordoned elsewhere.
           && !subject.answersRead().anywhere("unschedulable")) {
         subject.warning(
@@ -69,10 +68,9 @@ public final class DrainsCordoned implements Rule {
 
   private static boolean cordons(RunbookDefinition child) {
     return Outline.of(child).placedSteps().stream()
-        .anyMatch(
-            placed ->
-                placed.step() instanceof Step.Action action
-                    && (action.action().equals(CORDON) || writesNodes(action)));
+        .anyMatch(placed ->
+            placed.step() instanceof Step.Action action
+                && (action.action().equals(CORDON) || writesNodes(action)));
   }
 
   /** Whether the action patches or applies a Node, which can also cordon it. */
@@ -97,14 +95,13 @@ public final class DrainsCordoned implements Rule {
   private static boolean liftedBetween(
       Subject subject, PlacedStep cordon, PlacedStep node, Step.Action drain) {
     return subject.body().stream()
-        .anyMatch(
-            placed ->
-                placed.step() instanceof Step.Action action
-                    && action.action().equals(UNCORDON)
-                    && Objects.equals(action.with().get(NODE), drain.with().get(NODE))
-                    && !placed.mayNotRun()
-                    && !placed.unwinding()
-                    && StepOrder.follows(placed, cordon)
-                    && StepOrder.follows(node, placed));
+        .anyMatch(placed ->
+            placed.step() instanceof Step.Action action
+                && action.action().equals(UNCORDON)
+                && Objects.equals(action.with().get(NODE), drain.with().get(NODE))
+                && !placed.mayNotRun()
+                && !placed.unwinding()
+                && StepOrder.follows(placed, cordon)
+                && StepOrder.follows(node, placed));
   }
 }

@@ -26,9 +26,8 @@ public final class EvidenceBeforeIrreversible implements Rule {
             RunbookError.EVIDENCE_MISSING,
             subject.sources().place(node.step(), "action"),
             unsure
-                .map(
-                    placed ->
-                        Text.of("evidence.may-not-run", node.step().name(), placed.step().name()))
+                .map(placed ->
+                    Text.of("evidence.may-not-run", node.step().name(), placed.step().name()))
                 .orElse(Text.of("evidence.missing", node.step().name())),
             Text.of("evidence.missing.hint"));
       }

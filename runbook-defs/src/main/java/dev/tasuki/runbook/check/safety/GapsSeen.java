@@ -55,11 +55,10 @@ public final class GapsSeen implements Rule {
               .filter(operation -> mayBeCut(action, operation))
               .flatMap(AwsOperation::paging)
               .filter(paging -> isUsedWithoutItsEnd(answer, paging))
-              .ifPresent(
-                  _ ->
-                      answer.warn(
-                          Text.of("answer.truncated-unread", action.name()),
-                          Text.of("answer.truncated-unread.hint")));
+              .ifPresent(_ ->
+                  answer.warn(
+                      Text.of("answer.truncated-unread", action.name()),
+                      Text.of("answer.truncated-unread.hint")));
       default -> {}
     }
   }

@@ -15,15 +15,14 @@ public final class GateAroundDisruption implements Rule {
       subject
           .risk(node.step())
           .filter(risk -> risk.atLeast(Risk.DISRUPTIVE) && node.gated().isEmpty())
-          .ifPresent(
-              risk ->
-                  subject.error(
-                      RunbookError.GATE_MISSING,
-                      subject.sources().place(node.step(), "action"),
-                      Text.of("gate.missing", node.step().name(), risk.word()),
-                      node.unwinding()
-                          ? Text.of("gate.missing-in-undo.hint")
-                          : Text.of("gate.missing.hint")));
+          .ifPresent(risk ->
+              subject.error(
+                  RunbookError.GATE_MISSING,
+                  subject.sources().place(node.step(), "action"),
+                  Text.of("gate.missing", node.step().name(), risk.word()),
+                  node.unwinding()
+                      ? Text.of("gate.missing-in-undo.hint")
+                      : Text.of("gate.missing.hint")));
     }
   }
 }

@@ -50,20 +50,19 @@ public final class GateTargetsKnown implements Rule {
       if (value.isPresent()
           && (input.target() || files || (all && !isScriptSecret(action, input)))) {
         Dependence.onSteps(subject.program(), value.get(), node, gate)
-            .ifPresent(
-                step ->
-                    subject.error(
-                        RunbookError.GATE_TOO_EARLY,
-                        subject.sources().place(action, "with", input.name()),
-                        Text.of(
-                            "gate.too-early",
-                            input.target()
-                                ? Text.of("subject.target")
-                                : files ? Text.of("gate.early.files") : Text.of("gate.early.input"),
-                            input.name(),
-                            step.step().name(),
-                            gate.step().name()),
-                        Text.of("gate.too-early.hint")));
+            .ifPresent(step ->
+                subject.error(
+                    RunbookError.GATE_TOO_EARLY,
+                    subject.sources().place(action, "with", input.name()),
+                    Text.of(
+                        "gate.too-early",
+                        input.target()
+                            ? Text.of("subject.target")
+                            : files ? Text.of("gate.early.files") : Text.of("gate.early.input"),
+                        input.name(),
+                        step.step().name(),
+                        gate.step().name()),
+                    Text.of("gate.too-early.hint")));
       }
     }
   }

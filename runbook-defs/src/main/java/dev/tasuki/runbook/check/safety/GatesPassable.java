@@ -69,13 +69,12 @@ public final class GatesPassable implements Rule {
 
   private Optional<Unpassable> check(Subject subject, PlacedStep node, Gate gate) {
     Supplier<Risk> risk =
-        Suppliers.memoize(
-            () ->
-                subject.outline().placedSteps().stream()
-                    .filter(placed -> placed.within(node))
-                    .flatMap(placed -> subject.risk(placed.step()).stream())
-                    .max(Comparator.naturalOrder())
-                    .orElse(Risk.READ));
+        Suppliers.memoize(() ->
+            subject.outline().placedSteps().stream()
+                .filter(placed -> placed.within(node))
+                .flatMap(placed -> subject.risk(placed.step()).stream())
+                .max(Comparator.naturalOrder())
+                .orElse(Risk.READ));
     Place place = subject.sources().keyPlace(node.step(), "gate");
     groups(subject, node, gate);
     if (hasNoTarget(subject)
@@ -167,17 +166,16 @@ public final class GatesPassable implements Rule {
     }
     gate.expires()
         .filter(expires -> expires.compareTo(rule.expires()) > 0)
-        .ifPresent(
-            expires ->
-                subject.error(
-                    RunbookError.VALUE_OUT_OF_BOUNDS,
-                    place,
-                    Text.of(
-                        "gate.expires-too-late",
-                        DurationText.write(expires),
-                        target.name(),
-                        DurationText.write(rule.expires())),
-                    Text.of("gate.expires-too-late.hint")));
+        .ifPresent(expires ->
+            subject.error(
+                RunbookError.VALUE_OUT_OF_BOUNDS,
+                place,
+                Text.of(
+                    "gate.expires-too-late",
+                    DurationText.write(expires),
+                    target.name(),
+                    DurationText.write(rule.expires())),
+                Text.of("gate.expires-too-late.hint")));
   }
 
   private List<String> members(String group, Somewhere target) {

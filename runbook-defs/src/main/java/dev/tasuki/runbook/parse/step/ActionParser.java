@@ -48,10 +48,9 @@ public final class ActionParser {
     Optional<Undo> undo = undo(reader);
     Optional<Probe> probe = reader.mapping("probe").flatMap(ActionParser::probe);
     Optional<Risk> risk = reader.word("risk", Keywords.RISKS);
-    return action.map(
-        name ->
-            new Step.Action(
-                head, name, with, until, keep, evidence, cover, timeout, undo, probe, risk));
+    return action.map(name ->
+        new Step.Action(
+            head, name, with, until, keep, evidence, cover, timeout, undo, probe, risk));
   }
 
   private static Optional<Probe> probe(MappingReader reader) {
@@ -94,15 +93,14 @@ public final class ActionParser {
     if (reader.find("give-up").orElse(null) instanceof Mapping) {
       return reader
           .mapping("give-up")
-          .map(
-              inner -> {
-                GiveUp read =
-                    new GiveUp(
-                        inner.requireText("when").map(Expression::new),
-                        inner.requireText("message").map(Template::new));
-                inner.done();
-                return read;
-              })
+          .map(inner -> {
+            GiveUp read =
+                new GiveUp(
+                    inner.requireText("when").map(Expression::new),
+                    inner.requireText("message").map(Template::new));
+            inner.done();
+            return read;
+          })
           .orElseThrow();
     }
     return new GiveUp(reader.text("give-up").map(Expression::new), Optional.empty());
@@ -135,12 +133,11 @@ public final class ActionParser {
 
   private Optional<Undo> none(Mapping map) {
     return MappingReader.of(map, Text.of("subject.quoted", "undo"), file.problems)
-        .flatMap(
-            reader -> {
-              Optional<String> why = reader.requireText("none");
-              reader.done();
-              return why.map(Undo.None::new);
-            });
+        .flatMap(reader -> {
+          Optional<String> why = reader.requireText("none");
+          reader.done();
+          return why.map(Undo.None::new);
+        });
   }
 
   private Optional<Undo> wrong(YamlNode node) {

@@ -56,10 +56,9 @@ public final class CoverParser {
     waiver
         .requireScalar("none")
         .filter(why -> why.text().isBlank() || why.value() instanceof Boolean)
-        .ifPresent(
-            why ->
-                file.problems.error(
-                    RunbookError.VALUE_WRONG_KIND, why.place(), Text.of("verify.no-reason")));
+        .ifPresent(why ->
+            file.problems.error(
+                RunbookError.VALUE_WRONG_KIND, why.place(), Text.of("verify.no-reason")));
     waiver.done();
   }
 
@@ -97,11 +96,10 @@ public final class CoverParser {
     for (YamlNode item : written(reader)) {
       if (item instanceof Mapping) {
         MappingReader.of(item, Text.of("subject.lock"), file.problems)
-            .ifPresent(
-                lock -> {
-                  lock.requireText("everywhere").map(Template::new).ifPresent(locks::add);
-                  lock.done();
-                });
+            .ifPresent(lock -> {
+              lock.requireText("everywhere").map(Template::new).ifPresent(locks::add);
+              lock.done();
+            });
       }
     }
     return locks;

@@ -89,18 +89,17 @@ public final class FlowParser {
       file.misplaced(reader, "offer", Text.of("finish.offer-misplaced"));
     }
     reader.done();
-    return outcome.map(
-        word ->
-            new Step.Finish(
-                head,
-                word,
-                new Template(message.orElse("")),
-                next.map(Scalar::text).map(Template::new),
-                with,
-                verified,
-                fix,
-                finding,
-                offer));
+    return outcome.map(word ->
+        new Step.Finish(
+            head,
+            word,
+            new Template(message.orElse("")),
+            next.map(Scalar::text).map(Template::new),
+            with,
+            verified,
+            fix,
+            finding,
+            offer));
   }
 
   private static Optional<FinishFinding> finding(MappingReader finish) {

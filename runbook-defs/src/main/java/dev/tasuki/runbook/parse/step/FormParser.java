@@ -32,11 +32,10 @@ final class FormParser {
       NameRules.checkName(entry.key(), Text.of("subject.field"), file.problems);
       MappingReader.of(entry.value(), Text.of("subject.field.named", entry.name()), file.problems)
           .flatMap(reader -> field(entry.name(), reader))
-          .ifPresent(
-              field -> {
-                file.sources.put(field, entry.value());
-                fields.add(field);
-              });
+          .ifPresent(field -> {
+            file.sources.put(field, entry.value());
+            fields.add(field);
+          });
     }
     return fields;
   }

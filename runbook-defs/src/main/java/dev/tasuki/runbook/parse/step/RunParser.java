@@ -30,15 +30,14 @@ public final class RunParser {
     id.ifPresent(scalar -> checkId(scalar, mode));
     SortedMap<String, Object> with = ValueParser.inputs(reader);
     boolean await = reader.bool("wait").orElse(true);
-    return id.map(
-        scalar ->
-            new Step.Run(
-                head,
-                new Template(scalar.text()),
-                with,
-                mode,
-                await,
-                new CoverParser(steps).cover(reader)));
+    return id.map(scalar ->
+        new Step.Run(
+            head,
+            new Template(scalar.text()),
+            with,
+            mode,
+            await,
+            new CoverParser(steps).cover(reader)));
   }
 
   private void checkId(Scalar id, Optional<ChildMode> mode) {

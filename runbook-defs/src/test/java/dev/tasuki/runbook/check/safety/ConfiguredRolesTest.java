@@ -73,11 +73,10 @@ final class ConfiguredRolesTest {
     return Outline.of(checked.runbooks().firstEntry().getValue().definition())
         .placedSteps()
         .stream()
-        .flatMap(
-            placed ->
-                placed.step() instanceof Step.Ask ask
-                    ? Optional.of(ask.who()).stream()
-                    : placed.step().gate().map(gate -> gate.approvers()).stream())
+        .flatMap(placed ->
+            placed.step() instanceof Step.Ask ask
+                ? Optional.of(ask.who()).stream()
+                : placed.step().gate().map(gate -> gate.approvers()).stream())
         .toList();
   }
 
@@ -96,10 +95,9 @@ final class ConfiguredRolesTest {
     FilesChecker.Checked checked = check("sample.yaml", "  roles: { \"@csirt\": \"@security\" }");
     assertThat(checked.problems())
         .singleElement()
-        .satisfies(
-            problem ->
-                assertThat(problem.message())
-                    .isEqualTo("nobody is in the group \"@dba\", of which an approval is asked"));
+        .satisfies(problem ->
+            assertThat(problem.message())
+                .isEqualTo("nobody is in the group \"@dba\", of which an approval is asked"));
   }
 
   @Test

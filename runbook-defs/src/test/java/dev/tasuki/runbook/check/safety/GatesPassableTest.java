@@ -133,8 +133,7 @@ final class GatesPassableTest {
             + "policy:\n  gates:\n    - { approvers: [\"@two\"], expires: 10m }\n";
     assertThat(problems("", policy))
         .isNotEmpty()
-        .allMatch(
-            problem ->
-                problem.startsWith("ERROR TSK107: \"expires\" is 30m, but policy lets a gate on "));
+        .allMatch(problem ->
+            problem.startsWith("ERROR TSK107: \"expires\" is 30m, but policy lets a gate on "));
   }
 }

@@ -183,13 +183,12 @@ final class ShortFormsTest {
 
   private static List<String> problems(String... files) {
     return check(texts(files)).problems().stream()
-        .map(
-            it ->
-                "%d:%d %s"
-                    .formatted(
-                        it.place().line(),
-                        it.place().column(),
-                        it.text().then(it.hintText()).english()))
+        .map(it ->
+            "%d:%d %s"
+                .formatted(
+                    it.place().line(),
+                    it.place().column(),
+                    it.text().then(it.hintText()).english()))
         .toList();
   }
 

@@ -73,13 +73,12 @@ final class AnswerSimulator {
             name,
             changed,
             use.then().stream()
-                .map(
-                    later ->
-                        new LaterState(
-                            later.after(),
-                            later.afterReads(),
-                            templates.fill(later.set()),
-                            later.delete()))
+                .map(later ->
+                    new LaterState(
+                        later.after(),
+                        later.afterReads(),
+                        templates.fill(later.set()),
+                        later.delete()))
                 .toList());
       }
     }

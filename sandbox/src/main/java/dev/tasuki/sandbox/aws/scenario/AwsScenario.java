@@ -70,10 +70,9 @@ public final class AwsScenario {
     Problems problems = new Problems();
     SourceText source = new SourceText(operation.fullName(), text);
     return YamlReader.read(source, problems)
-        .map(
-            node ->
-                new ScenarioValues(problems, Locale.ENGLISH, Optional.of(operation))
-                    .read("with", node, Optional.of(operation.input())))
+        .map(node ->
+            new ScenarioValues(problems, Locale.ENGLISH, Optional.of(operation))
+                .read("with", node, Optional.of(operation.input())))
         .filter(value -> !problems.hasErrors())
         .orElseThrow(() -> refusal(problems, List.of(source), Locale.ENGLISH));
   }

@@ -16,14 +16,13 @@ final class ClientTokens {
   Optional<Response> earlierAnswer(WireCall call) {
     return key(call)
         .map(used::get)
-        .map(
-            first ->
-                first.call().parameters().equals(call.parameters())
-                    ? first.answer()
-                    : call.error(
-                        400,
-                        "IdempotentParameterMismatch",
-                        "The client token was used with other parameters."));
+        .map(first ->
+            first.call().parameters().equals(call.parameters())
+                ? first.answer()
+                : call.error(
+                    400,
+                    "IdempotentParameterMismatch",
+                    "The client token was used with other parameters."));
   }
 
   void remember(WireCall call, Response answer) {

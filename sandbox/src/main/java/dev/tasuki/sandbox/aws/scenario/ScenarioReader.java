@@ -62,12 +62,11 @@ final class ScenarioReader {
   private <T> Optional<T> mapping(
       YamlNode node, String what, Function<MappingReader, Optional<T>> read) {
     return MappingReader.of(node, Text.literal(what), problems)
-        .flatMap(
-            entry -> {
-              Optional<T> result = read.apply(entry);
-              result.ifPresent(whole -> entry.done());
-              return result;
-            });
+        .flatMap(entry -> {
+          Optional<T> result = read.apply(entry);
+          result.ifPresent(whole -> entry.done());
+          return result;
+        });
   }
 
   private <T> List<T> entries(
@@ -80,16 +79,15 @@ final class ScenarioReader {
   private Map<String, JsonNode> resources(MappingReader file) {
     Map<String, JsonNode> all = new LinkedHashMap<>();
     file.mapping("resources")
-        .ifPresent(
-            kinds -> {
-              for (YamlNode.Entry kind : kinds.unread()) {
-                for (YamlNode.Entry one : kinds.entries(kind.name())) {
-                  all.put(
-                      kind.name() + "/" + one.name(),
-                      untyped.read(one.name(), one.value(), Optional.empty()));
-                }
-              }
-            });
+        .ifPresent(kinds -> {
+          for (YamlNode.Entry kind : kinds.unread()) {
+            for (YamlNode.Entry one : kinds.entries(kind.name())) {
+              all.put(
+                  kind.name() + "/" + one.name(),
+                  untyped.read(one.name(), one.value(), Optional.empty()));
+            }
+          }
+        });
     return all;
   }
 
@@ -98,15 +96,14 @@ final class ScenarioReader {
     requireOneOperation(entry);
     return values
         .operation()
-        .map(
-            operation ->
-                new SetupCall(
-                    entry.place(),
-                    operation,
-                    values.input(entry, "with"),
-                    resourceName(entry, "as", values),
-                    entry.text("account"),
-                    entry.text("region")));
+        .map(operation ->
+            new SetupCall(
+                entry.place(),
+                operation,
+                values.input(entry, "with"),
+                resourceName(entry, "as", values),
+                entry.text("account"),
+                entry.text("region")));
   }
 
   private Optional<AnswerRule> answer(MappingReader entry) {
@@ -119,12 +116,11 @@ final class ScenarioReader {
       values
           .operation()
           .filter(operation -> !PagedAnswers.possible(operation))
-          .ifPresent(
-              operation ->
-                  problems.error(
-                      RunbookError.KEY_MISPLACED,
-                      entry.keyPlace("page-size"),
-                      Text.literal(Text.of("demo.aws.pages", operation.fullName()).in(language))));
+          .ifPresent(operation ->
+              problems.error(
+                  RunbookError.KEY_MISPLACED,
+                  entry.keyPlace("page-size"),
+                  Text.literal(Text.of("demo.aws.pages", operation.fullName()).in(language))));
     }
     if (entry.find("status").isPresent() || entry.find("message").isPresent()) {
       entry.require("error");
@@ -266,27 +262,25 @@ final class ScenarioReader {
     entry
         .scalar("operation")
         .filter(name -> name.text().contains("*"))
-        .ifPresent(
-            name ->
-                problems.error(
-                    RunbookError.NAME_INVALID,
-                    name.place(),
-                    Text.literal(Text.of("demo.aws.one.operation", name.text()).in(language))));
+        .ifPresent(name ->
+            problems.error(
+                RunbookError.NAME_INVALID,
+                name.place(),
+                Text.literal(Text.of("demo.aws.one.operation", name.text()).in(language))));
   }
 
   private Optional<String> resourceName(MappingReader entry, String key, ScenarioValues values) {
     return entry
         .scalar(key)
-        .map(
-            name -> {
-              if (!name.text().matches("[^/]+/.+")) {
-                problems.error(
-                    RunbookError.NAME_INVALID,
-                    name.place(),
-                    Text.literal(Text.of("demo.aws.resource", name.text()).in(language)));
-              }
-              return values.read(key, name, Optional.empty()).asText();
-            });
+        .map(name -> {
+          if (!name.text().matches("[^/]+/.+")) {
+            problems.error(
+                RunbookError.NAME_INVALID,
+                name.place(),
+                Text.literal(Text.of("demo.aws.resource", name.text()).in(language)));
+          }
+          return values.read(key, name, Optional.empty()).asText();
+        });
   }
 
   private void atMostOne(MappingReader entry, String... keys) {

@@ -58,12 +58,10 @@ public final class ScenarioSimulator {
    */
   public void add(
       AwsScenario scenario, String account, String region, Function<WireCall, Response> behind) {
-    scenario.resources.forEach(
-        (name, value) -> {
-          resources.remove(name);
-          resources.put(
-              name, new ScenarioTemplates(account, region, resources).fill(value), List.of());
-        });
+    scenario.resources.forEach((name, value) -> {
+      resources.remove(name);
+      resources.put(name, new ScenarioTemplates(account, region, resources).fill(value), List.of());
+    });
     answers.addFirst(scenario.answers);
     faults.addAll(0, scenario.faults);
     for (AwsScenario.SetupCall step : scenario.setup) {
@@ -161,12 +159,11 @@ public final class ScenarioSimulator {
               && !call.dryRun()
               && reads
                   .unseenChange(call)
-                  .filter(
-                      at ->
-                          stale
-                              .lasts()
-                              .map(lasts -> resources.now().isBefore(at.plus(lasts)))
-                              .orElse(true))
+                  .filter(at ->
+                      stale
+                          .lasts()
+                          .map(lasts -> resources.now().isBefore(at.plus(lasts)))
+                          .orElse(true))
                   .isPresent();
     };
   }
@@ -226,10 +223,8 @@ public final class ScenarioSimulator {
         others.isEmpty()
             ? PlayedCall.unchanged(call.answer(MemberTrees.object()))
             : onward.apply(call.with(fewer));
-    return played.ifOk(
-        answer ->
-            call.answer(
-                reports.stream().reduce(call.members(answer), ScenarioSimulator::appended)));
+    return played.ifOk(answer ->
+        call.answer(reports.stream().reduce(call.members(answer), ScenarioSimulator::appended)));
   }
 
   private static JsonNode appended(JsonNode answer, JsonNode report) {

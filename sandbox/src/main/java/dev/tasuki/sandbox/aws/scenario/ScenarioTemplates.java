@@ -63,12 +63,11 @@ final class ScenarioTemplates {
   String text(String template) {
     return PLACEHOLDER_OR_ESCAPE
         .matcher(template)
-        .replaceAll(
-            found -> {
-              JsonNode value = found.group(1) == null ? TextNode.valueOf("${") : value(found);
-              return Matcher.quoteReplacement(
-                  value.isContainerNode() ? value.toString() : value.asText());
-            });
+        .replaceAll(found -> {
+          JsonNode value = found.group(1) == null ? TextNode.valueOf("${") : value(found);
+          return Matcher.quoteReplacement(
+              value.isContainerNode() ? value.toString() : value.asText());
+        });
   }
 
   private JsonNode value(MatchResult found) {

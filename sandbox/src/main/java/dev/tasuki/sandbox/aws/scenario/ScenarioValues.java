@@ -113,9 +113,8 @@ final class ScenarioValues {
     Problem problem = Problem.error(RunbookError.REFERENCE_UNKNOWN, place, Text.literal(message));
     problems.add(
         NearestName.of(name, known)
-            .map(
-                near ->
-                    problem.withHint(Text.literal(Text.of("demo.aws.nearest", near).in(language))))
+            .map(near ->
+                problem.withHint(Text.literal(Text.of("demo.aws.nearest", near).in(language))))
             .orElse(problem));
   }
 

@@ -84,11 +84,10 @@ final class SimulatedResources {
 
   /** Counts one read of each resource that the request has seen. */
   void countReads() {
-    seen.forEach(
-        name ->
-            states.computeIfPresent(
-                name,
-                (key, old) ->
-                    new ResourceState(old.value(), old.later(), old.since(), old.reads() + 1)));
+    seen.forEach(name ->
+        states.computeIfPresent(
+            name,
+            (key, old) ->
+                new ResourceState(old.value(), old.later(), old.since(), old.reads() + 1)));
   }
 }

@@ -49,13 +49,12 @@ final class FormBodies {
         ObjectNode result = MemberTrees.object();
         shape
             .members()
-            .forEach(
-                (name, member) -> {
-                  String inner = memberPath(path, name, member);
-                  if (has(form, inner)) {
-                    result.set(name, read(member, inner, form));
-                  }
-                });
+            .forEach((name, member) -> {
+              String inner = memberPath(path, name, member);
+              if (has(form, inner)) {
+                result.set(name, read(member, inner, form));
+              }
+            });
         yield result;
       }
       case "list" ->
@@ -69,11 +68,10 @@ final class FormBodies {
         ObjectNode result = MemberTrees.object();
         itemPaths(shape, path)
             .takeWhile(entry -> has(form, entry))
-            .forEach(
-                entry ->
-                    result.set(
-                        first(form, entry + "." + shape.key().wireName("key")),
-                        read(shape.item(), entry + "." + shape.item().wireName("value"), form)));
+            .forEach(entry ->
+                result.set(
+                    first(form, entry + "." + shape.key().wireName("key")),
+                    read(shape.item(), entry + "." + shape.item().wireName("value"), form)));
         yield result;
       }
       default -> WireScalars.read(shape, first(form, path));
@@ -95,12 +93,11 @@ final class FormBodies {
       }
       case "map" -> {
         Iterator<String> paths = itemPaths(shape, path).iterator();
-        value.forEachEntry(
-            (key, item) -> {
-              String entry = paths.next() + ".";
-              form.add(entry + shape.key().wireName("key") + "=" + encode(key));
-              write(shape.item(), entry + shape.item().wireName("value"), item, form);
-            });
+        value.forEachEntry((key, item) -> {
+          String entry = paths.next() + ".";
+          form.add(entry + shape.key().wireName("key") + "=" + encode(key));
+          write(shape.item(), entry + shape.item().wireName("value"), item, form);
+        });
       }
       default -> form.add(path + "=" + encode(WireScalars.write(shape, value)));
     }

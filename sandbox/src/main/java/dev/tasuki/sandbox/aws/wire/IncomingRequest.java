@@ -66,14 +66,13 @@ public final class IncomingRequest {
             FormBodies.parse(request.query() + "&" + body.text());
         yield named(
                 "apiVersion", FormBodies.first(form, "Version"), FormBodies.first(form, "Action"))
-            .map(
-                found ->
-                    new WireCall(
-                        found,
-                        protocol,
-                        new FormBodies(protocol).read(found.input(), "", form),
-                        account,
-                        region));
+            .map(found ->
+                new WireCall(
+                    found,
+                    protocol,
+                    new FormBodies(protocol).read(found.input(), "", form),
+                    account,
+                    region));
       }
       case JSON, CBOR, RPC_V2_CBOR -> {
         Matcher path = RPC.matcher(request.path());
@@ -83,28 +82,22 @@ public final class IncomingRequest {
         JsonBodies json = new JsonBodies(protocol);
         yield named(
                 "targetPrefix", target.substring(0, Math.max(0, dot)), target.substring(dot + 1))
-            .map(
-                found ->
-                    new WireCall(
-                        found,
-                        protocol,
-                        json.read(found.input(), json.parse(body)),
-                        account,
-                        region));
+            .map(found ->
+                new WireCall(
+                    found, protocol, json.read(found.input(), json.parse(body)), account, region));
       }
       case REST_JSON, REST_XML ->
           routed()
-              .map(
-                  found -> {
-                    ObjectNode parameters =
-                        new RestMessages(protocol).read(found.input(), request.headers(), body);
-                    return new WireCall(
-                        found,
-                        protocol,
-                        parameters.setAll(found.route().read(request)),
-                        account,
-                        region);
-                  });
+              .map(found -> {
+                ObjectNode parameters =
+                    new RestMessages(protocol).read(found.input(), request.headers(), body);
+                return new WireCall(
+                    found,
+                    protocol,
+                    parameters.setAll(found.route().read(request)),
+                    account,
+                    region);
+              });
     };
   }
 

@@ -57,12 +57,11 @@ final class JsonBodies {
         ObjectNode result = MemberTrees.object();
         shape
             .members()
-            .forEach(
-                (name, member) -> {
-                  if (wire.hasNonNull(member.wireName(name))) {
-                    result.set(name, read(member, wire.path(member.wireName(name))));
-                  }
-                });
+            .forEach((name, member) -> {
+              if (wire.hasNonNull(member.wireName(name))) {
+                result.set(name, read(member, wire.path(member.wireName(name))));
+              }
+            });
         yield result;
       }
       case "list" -> MemberTrees.mapItems(wire, item -> read(shape.item(), item));

@@ -38,28 +38,26 @@ final class RestMessages {
     }
     shape
         .members()
-        .forEach(
-            (name, member) ->
-                headers.forEach(
-                    (header, text) -> {
-                      String wire = member.wireName(name);
-                      if (member.location().equals("header") && header.equalsIgnoreCase(wire)) {
-                        String plain =
-                            member.is("jsonvalue")
-                                ? new String(Base64.getDecoder().decode(text), UTF_8)
-                                : text;
-                        result.set(
-                            name,
-                            fromTexts(
-                                member,
-                                member.type().equals("list")
-                                    ? Splitter.on(',').trimResults().splitToList(plain)
-                                    : List.of(plain)));
-                      } else if (member.location().equals("headers")
-                          && header.regionMatches(true, 0, wire, 0, wire.length())) {
-                        result.withObjectProperty(name).put(header.substring(wire.length()), text);
-                      }
-                    }));
+        .forEach((name, member) ->
+            headers.forEach((header, text) -> {
+              String wire = member.wireName(name);
+              if (member.location().equals("header") && header.equalsIgnoreCase(wire)) {
+                String plain =
+                    member.is("jsonvalue")
+                        ? new String(Base64.getDecoder().decode(text), UTF_8)
+                        : text;
+                result.set(
+                    name,
+                    fromTexts(
+                        member,
+                        member.type().equals("list")
+                            ? Splitter.on(',').trimResults().splitToList(plain)
+                            : List.of(plain)));
+              } else if (member.location().equals("headers")
+                  && header.regionMatches(true, 0, wire, 0, wire.length())) {
+                result.withObjectProperty(name).put(header.substring(wire.length()), text);
+              }
+            }));
     return result;
   }
 

@@ -32,10 +32,9 @@ final class RestRoute {
     String quoted =
         LABEL
             .matcher(path.replaceFirst("/$", ""))
-            .replaceAll(
-                label ->
-                    Matcher.quoteReplacement(
-                        label.group(2).isEmpty() ? "\\E([^/]+)\\Q" : "\\E(.+)\\Q"));
+            .replaceAll(label ->
+                Matcher.quoteReplacement(
+                    label.group(2).isEmpty() ? "\\E([^/]+)\\Q" : "\\E(.+)\\Q"));
     this.pattern = Pattern.compile("\\Q" + quoted + "\\E/?");
   }
 
@@ -85,32 +84,28 @@ final class RestRoute {
     operation
         .input()
         .members()
-        .forEach(
-            (name, member) -> {
-              String wire = member.wireName(name);
-              if (member.location().equals("uri") && labels.contains(wire) && matcher.matches()) {
-                String raw = matcher.group(labels.indexOf(wire) + 1);
-                result.set(
-                    name,
-                    WireScalars.read(member, URLDecoder.decode(raw.replace("+", "%2B"), UTF_8)));
-              } else if (member.location().equals("querystring") && query.containsKey(wire)) {
-                result.set(name, RestMessages.fromTexts(member, query.remove(wire)));
-              }
-            });
+        .forEach((name, member) -> {
+          String wire = member.wireName(name);
+          if (member.location().equals("uri") && labels.contains(wire) && matcher.matches()) {
+            String raw = matcher.group(labels.indexOf(wire) + 1);
+            result.set(
+                name, WireScalars.read(member, URLDecoder.decode(raw.replace("+", "%2B"), UTF_8)));
+          } else if (member.location().equals("querystring") && query.containsKey(wire)) {
+            result.set(name, RestMessages.fromTexts(member, query.remove(wire)));
+          }
+        });
     query.keySet().removeAll(FormBodies.parse(fixedQuery).keySet());
     operation
         .input()
         .members()
-        .forEach(
-            (name, member) -> {
-              if (member.location().equals("querystring") && member.type().equals("map")) {
-                query.forEach(
-                    (key, texts) ->
-                        result
-                            .withObjectProperty(name)
-                            .set(key, RestMessages.fromTexts(member.item(), texts)));
-              }
-            });
+        .forEach((name, member) -> {
+          if (member.location().equals("querystring") && member.type().equals("map")) {
+            query.forEach((key, texts) ->
+                result
+                    .withObjectProperty(name)
+                    .set(key, RestMessages.fromTexts(member.item(), texts)));
+          }
+        });
     return result;
   }
 
@@ -128,14 +123,13 @@ final class RestRoute {
             });
     return LABEL
         .matcher(path)
-        .replaceAll(
-            label -> {
-              String value = values.get(label.group(1));
-              if (value == null) {
-                throw new IllegalArgumentException("\"" + label.group(1) + "\" is missing");
-              }
-              return label.group(2).isEmpty() ? value : value.replace("%2F", "/");
-            });
+        .replaceAll(label -> {
+          String value = values.get(label.group(1));
+          if (value == null) {
+            throw new IllegalArgumentException("\"" + label.group(1) + "\" is missing");
+          }
+          return label.group(2).isEmpty() ? value : value.replace("%2F", "/");
+        });
   }
 
   String query(JsonNode parameters) {

@@ -155,9 +155,8 @@ public record WireCall(
     String written =
         operation
             .error(code)
-            .map(
-                error ->
-                    protocol.xml() ? error.trait("error").path("code").asText(code) : error.name())
+            .map(error ->
+                protocol.xml() ? error.trait("error").path("code").asText(code) : error.name())
             .orElse(code);
     return WireErrors.write(
         protocol, operation.serviceName().equals("s3"), status, written, message);

@@ -56,10 +56,9 @@ public final class WireOperation {
   /** The member that holds the client token. Older models have one without marking it. */
   public Optional<String> tokenMember() {
     return input().members().entrySet().stream()
-        .filter(
-            member ->
-                member.getValue().is("idempotencyToken")
-                    || member.getKey().matches("(?i)(Client|ClientRequest|Idempotency)Token"))
+        .filter(member ->
+            member.getValue().is("idempotencyToken")
+                || member.getKey().matches("(?i)(Client|ClientRequest|Idempotency)Token"))
         .map(Map.Entry::getKey)
         .findFirst();
   }
@@ -79,10 +78,8 @@ public final class WireOperation {
         .path("errors")
         .valueStream()
         .map(error -> new WireShape(shapes, error))
-        .filter(
-            error ->
-                error.name().equals(code)
-                    || error.trait("error").path("code").asText().equals(code))
+        .filter(error ->
+            error.name().equals(code) || error.trait("error").path("code").asText().equals(code))
         .findFirst();
   }
 

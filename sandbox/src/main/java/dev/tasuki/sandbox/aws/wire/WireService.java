@@ -85,12 +85,11 @@ final class WireService {
       Map<String, WireOperation> all = new TreeMap<>();
       model
           .path("operations")
-          .forEachEntry(
-              (key, value) ->
-                  all.put(
-                      key,
-                      new WireOperation(
-                          this, value, model.path("shapes"), pagers.path("pagination").path(key))));
+          .forEachEntry((key, value) ->
+              all.put(
+                  key,
+                  new WireOperation(
+                      this, value, model.path("shapes"), pagers.path("pagination").path(key))));
       return all;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the model in " + folder, e);

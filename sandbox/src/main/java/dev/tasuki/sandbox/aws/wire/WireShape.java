@@ -59,16 +59,13 @@ public final class WireShape {
         ObjectNode result = MemberTrees.object();
         MemberTrees.require(value.isObject(), value, name());
         SequencedMap<String, WireShape> members = members();
-        value.forEachEntry(
-            (key, child) ->
-                members.entrySet().stream()
-                    .filter(
-                        member ->
-                            members.containsKey(key)
-                                ? member.getKey().equals(key)
-                                : member.getKey().equalsIgnoreCase(key))
-                    .forEach(
-                        member -> result.set(member.getKey(), member.getValue().conform(child))));
+        value.forEachEntry((key, child) ->
+            members.entrySet().stream()
+                .filter(member ->
+                    members.containsKey(key)
+                        ? member.getKey().equals(key)
+                        : member.getKey().equalsIgnoreCase(key))
+                .forEach(member -> result.set(member.getKey(), member.getValue().conform(child))));
         yield result;
       }
       case "list" -> MemberTrees.mapItems(value, item()::conform);
@@ -120,12 +117,11 @@ public final class WireShape {
   /** Hands over each member that the value has. */
   void eachMember(JsonNode value, MemberVisitor visitor) {
     members()
-        .forEach(
-            (name, member) -> {
-              if (value.hasNonNull(name)) {
-                visitor.visit(name, member, value.path(name));
-              }
-            });
+        .forEach((name, member) -> {
+          if (value.hasNonNull(name)) {
+            visitor.visit(name, member, value.path(name));
+          }
+        });
   }
 
   @FunctionalInterface

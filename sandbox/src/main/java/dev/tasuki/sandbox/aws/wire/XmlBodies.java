@@ -49,22 +49,21 @@ final class XmlBodies {
         ObjectNode result = MemberTrees.object();
         shape
             .members()
-            .forEach(
-                (name, member) -> {
-                  String tag = member.wireName(name);
-                  List<Element> found = children(node, tag);
-                  if (member.is("xmlAttribute")
-                      && node instanceof Element element
-                      && element.hasAttribute(tag)) {
-                    result.put(name, element.getAttribute(tag));
-                  } else if (!found.isEmpty()) {
-                    result.set(
-                        name,
-                        member.is("flattened")
-                            ? collect(member, found)
-                            : read(member, found.getFirst()));
-                  }
-                });
+            .forEach((name, member) -> {
+              String tag = member.wireName(name);
+              List<Element> found = children(node, tag);
+              if (member.is("xmlAttribute")
+                  && node instanceof Element element
+                  && element.hasAttribute(tag)) {
+                result.put(name, element.getAttribute(tag));
+              } else if (!found.isEmpty()) {
+                result.set(
+                    name,
+                    member.is("flattened")
+                        ? collect(member, found)
+                        : read(member, found.getFirst()));
+              }
+            });
         yield result.removeIf(JsonNode::isMissingNode);
       }
       case "list", "map" -> collect(shape, children(node, itemTag(shape)));
@@ -137,13 +136,12 @@ final class XmlBodies {
     if (value.isArray()) {
       value.forEach(each -> xml.append(write(tag, item, each)));
     } else {
-      value.forEachEntry(
-          (key, each) ->
-              xml.append(
-                  element(
-                      tag,
-                      element(shape.key().wireName("key"), escape(key))
-                          + write(item.wireName("value"), item, each))));
+      value.forEachEntry((key, each) ->
+          xml.append(
+              element(
+                  tag,
+                  element(shape.key().wireName("key"), escape(key))
+                      + write(item.wireName("value"), item, each))));
     }
     return xml.toString();
   }

@@ -110,19 +110,17 @@ public final class AlertHeartbeats {
       integration
           .settings()
           .heartbeat()
-          .ifPresent(
-              heartbeat ->
-                  next.put(
-                      integration.name(),
-                      Optional.ofNullable(before.get(integration.name()))
-                          .filter(it -> it.heartbeat().equals(heartbeat))
-                          .orElseGet(
-                              () ->
-                                  new Expected(
-                                      heartbeat,
-                                      clock.instant(),
-                                      heartbeat.ping().map(switchOf),
-                                      new AtomicBoolean()))));
+          .ifPresent(heartbeat ->
+              next.put(
+                  integration.name(),
+                  Optional.ofNullable(before.get(integration.name()))
+                      .filter(it -> it.heartbeat().equals(heartbeat))
+                      .orElseGet(() ->
+                          new Expected(
+                              heartbeat,
+                              clock.instant(),
+                              heartbeat.ping().map(switchOf),
+                              new AtomicBoolean()))));
     }
     expected = next;
   }
@@ -142,9 +140,8 @@ public final class AlertHeartbeats {
     Expected one = expected.get(integration);
     if (one != null
         && alerts.stream()
-            .anyMatch(
-                alert ->
-                    isHeartbeat(integration, alert) && alert.status() == Alert.Status.FIRING)) {
+            .anyMatch(alert ->
+                isHeartbeat(integration, alert) && alert.status() == Alert.Status.FIRING)) {
       memories.heard(integration, one.heartbeat().within());
       one.silent().set(false);
       one.monitor().ifPresent(DeadMansSwitch::pingSoon);
@@ -154,23 +151,20 @@ public final class AlertHeartbeats {
   /** The known problems, for the health endpoint. Makes no remote calls. */
   public List<Diagnosis> problems() {
     List<Diagnosis> problems = new ArrayList<>();
-    expected.forEach(
-        (name, it) -> {
-          if (it.silent().get()) {
-            problems.add(silence(name, it.heartbeat()));
-          }
-        });
-    expected.forEach(
-        (name, it) ->
-            it.monitor()
-                .flatMap(DeadMansSwitch::problem)
-                .ifPresent(
-                    why ->
-                        problems.add(
-                            Diagnosis.degraded(
-                                part(name) + ".ping",
-                                Text.of("heartbeat.not-pinged", why).english(),
-                                Text.of("heartbeat.not-pinged.fix").english()))));
+    expected.forEach((name, it) -> {
+      if (it.silent().get()) {
+        problems.add(silence(name, it.heartbeat()));
+      }
+    });
+    expected.forEach((name, it) ->
+        it.monitor()
+            .flatMap(DeadMansSwitch::problem)
+            .ifPresent(why ->
+                problems.add(
+                    Diagnosis.degraded(
+                        part(name) + ".ping",
+                        Text.of("heartbeat.not-pinged", why).english(),
+                        Text.of("heartbeat.not-pinged.fix").english()))));
     return problems;
   }
 
@@ -196,15 +190,14 @@ public final class AlertHeartbeats {
     if (side.standsBy()) {
       return;
     }
-    expected.forEach(
-        (name, one) -> {
-          try {
-            look(name, one);
-          } catch (RuntimeException e) {
-            LOG.debug(
-                "the heartbeat of {} cannot be looked up; health reports Temporal itself", name, e);
-          }
-        });
+    expected.forEach((name, one) -> {
+      try {
+        look(name, one);
+      } catch (RuntimeException e) {
+        LOG.debug(
+            "the heartbeat of {} cannot be looked up; health reports Temporal itself", name, e);
+      }
+    });
   }
 
   private void look(String name, Expected one) {

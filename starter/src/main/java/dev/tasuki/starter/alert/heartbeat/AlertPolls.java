@@ -98,10 +98,9 @@ public final class AlertPolls {
         .forEach((name, one) -> one.settings().poll().ifPresent(poll -> polls.put(name, poll)));
     expectedSince.keySet().retainAll(polls.keySet());
     SortedMap<String, Text> found = new TreeMap<>();
-    store.ifPresent(
-        in ->
-            polls.forEach(
-                (name, poll) -> problem(in, name, poll).ifPresent(why -> found.put(name, why))));
+    store.ifPresent(in ->
+        polls.forEach(
+            (name, poll) -> problem(in, name, poll).ifPresent(why -> found.put(name, why))));
     unread = found;
     ended.keySet().retainAll(polls.keySet());
     store.ifPresent(in -> polls.keySet().forEach(name -> readEnded(in, name)));

@@ -39,14 +39,13 @@ final class DeadMansSwitch {
     if (pinging.compareAndSet(false, true)) {
       Thread.ofVirtual()
           .name("tasuki-ping")
-          .start(
-              () -> {
-                try {
-                  problem = ping();
-                } finally {
-                  pinging.set(false);
-                }
-              });
+          .start(() -> {
+            try {
+              problem = ping();
+            } finally {
+              pinging.set(false);
+            }
+          });
     }
   }
 

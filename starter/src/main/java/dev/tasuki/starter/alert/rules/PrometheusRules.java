@@ -72,14 +72,11 @@ final class PrometheusRules {
       String value =
           TEMPLATE
               .matcher(label.getValue().asText())
-              .replaceAll(
-                  template -> {
-                    Matcher used = LABEL.matcher(template.group());
-                    return Matcher.quoteReplacement(
-                        used.find()
-                            ? given.value(used.group(1))
-                            : SamplePost.valueOf(label.getKey()));
-                  });
+              .replaceAll(template -> {
+                Matcher used = LABEL.matcher(template.group());
+                return Matcher.quoteReplacement(
+                    used.find() ? given.value(used.group(1)) : SamplePost.valueOf(label.getKey()));
+              });
       result = result.with(label.getKey(), value);
     }
     return result;
@@ -99,11 +96,10 @@ final class PrometheusRules {
     }
     // Each job has series of "up", so one of them says nothing of another.
     return Optional.ofNullable(recorded.get(name))
-        .or(
-            () ->
-                name.isEmpty()
-                    ? Optional.empty()
-                    : scraped.apply(job.isEmpty() ? name : name + "{job=~" + Json.write(job) + "}"))
+        .or(() ->
+            name.isEmpty()
+                ? Optional.empty()
+                : scraped.apply(job.isEmpty() ? name : name + "{job=~" + Json.write(job) + "}"))
         .orElseGet(() -> StockMetrics.of(name, job));
   }
 

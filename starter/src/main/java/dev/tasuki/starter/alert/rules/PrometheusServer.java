@@ -58,10 +58,9 @@ final class PrometheusServer {
                         Instant.now().minus(Duration.ofHours(1)).getEpochSecond(),
                         URLEncoder.encode(selector, UTF_8)))
                 .filter(found -> !found.isEmpty())
-                .map(
-                    found ->
-                        new RuleSeries(texts(found.path(0)), _ -> false, List.of())
-                            .with("__name__", "")));
+                .map(found ->
+                    new RuleSeries(texts(found.path(0)), _ -> false, List.of())
+                        .with("__name__", "")));
   }
 
   private Optional<JsonNode> get(String path) {

@@ -114,14 +114,11 @@ public final class RuleSet {
     if (document.path("kind").asText().equals("ConfigMap")) {
       document
           .path("data")
-          .forEachEntry(
-              (_, file) -> {
-                if (file.asText()
-                    .lines()
-                    .anyMatch(line -> line.matches("\"?groups\"?:.*|- rule:.*"))) {
-                  documents(file.asText()).forEach(this::add);
-                }
-              });
+          .forEachEntry((_, file) -> {
+            if (file.asText().lines().anyMatch(line -> line.matches("\"?groups\"?:.*|- rule:.*"))) {
+              documents(file.asText()).forEach(this::add);
+            }
+          });
     } else if (document.isArray()) {
       document.forEach(this::add);
     } else {

@@ -30,26 +30,24 @@ record AlarmMetric(String namespace, String name, Map<String, String> dimensions
       return List.of(ofMessage(trigger, ""));
     }
     return trigger.items("/Metrics").stream()
-        .flatMap(
-            one ->
-                one.has("/MetricStat/Metric")
-                    ? Stream.of(ofMessage(one.at("/MetricStat/Metric"), one.text("/AccountId")))
-                    : ofQuery(one.text("/Expression"), one.text("/AccountId")).stream())
+        .flatMap(one ->
+            one.has("/MetricStat/Metric")
+                ? Stream.of(ofMessage(one.at("/MetricStat/Metric"), one.text("/AccountId")))
+                : ofQuery(one.text("/Expression"), one.text("/AccountId")).stream())
         .toList();
   }
 
   static List<AlarmMetric> ofEvent(List<PostedJson> metrics) {
     return metrics.stream()
-        .flatMap(
-            one ->
-                one.has("/metricStat/metric")
-                    ? Stream.of(
-                        new AlarmMetric(
-                            one.text("/metricStat/metric/namespace"),
-                            one.text("/metricStat/metric/name"),
-                            one.fields("/metricStat/metric/dimensions"),
-                            one.text("/accountId")))
-                    : ofQuery(one.text("/expression"), one.text("/accountId")).stream())
+        .flatMap(one ->
+            one.has("/metricStat/metric")
+                ? Stream.of(
+                    new AlarmMetric(
+                        one.text("/metricStat/metric/namespace"),
+                        one.text("/metricStat/metric/name"),
+                        one.fields("/metricStat/metric/dimensions"),
+                        one.text("/accountId")))
+                : ofQuery(one.text("/expression"), one.text("/accountId")).stream())
         .toList();
   }
 

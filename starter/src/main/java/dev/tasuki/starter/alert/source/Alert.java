@@ -113,9 +113,8 @@ public record Alert(
     return parts.stream()
         .map(Part::key)
         .filter(key -> !key.isEmpty())
-        .filter(
-            key ->
-                parameters.values().stream().anyMatch(value -> String.valueOf(value).contains(key)))
+        .filter(key ->
+            parameters.values().stream().anyMatch(value -> String.valueOf(value).contains(key)))
         .findFirst();
   }
 

@@ -138,17 +138,14 @@ final class AlertBuilder {
             "cluster-name");
     AlertPlace place =
         atAws
-            .map(
-                at ->
-                    new AlertPlace(
-                        at.account(), at.region(), clusterArn(at, cluster), at.resources()))
-            .orElseGet(
-                () ->
-                    new AlertPlace(
-                        first("account", "account_id", "aws_account", "aws_account_id"),
-                        first("region", "aws_region"),
-                        cluster,
-                        List.of()));
+            .map(at ->
+                new AlertPlace(at.account(), at.region(), clusterArn(at, cluster), at.resources()))
+            .orElseGet(() ->
+                new AlertPlace(
+                    first("account", "account_id", "aws_account", "aws_account_id"),
+                    first("region", "aws_region"),
+                    cluster,
+                    List.of()));
     return new Alert(
         source,
         status,
@@ -169,12 +166,11 @@ final class AlertBuilder {
     if (name.isEmpty()) {
       return at.resources().stream()
           .flatMap(resource -> ResourceName.parse(resource).stream())
-          .flatMap(
-              arn ->
-                  arn
-                      .eksCluster()
-                      .map(cluster -> eksArn(arn.account(), arn.region(), cluster))
-                      .stream())
+          .flatMap(arn ->
+              arn
+                  .eksCluster()
+                  .map(cluster -> eksArn(arn.account(), arn.region(), cluster))
+                  .stream())
           .findFirst()
           .orElse("");
     }

@@ -59,11 +59,10 @@ final class GenericSource implements AlertSource {
     }
     AlertBatch.Gathering alerts = new AlertBatch.Gathering();
     for (PostedJson item : list.node().isArray() ? list.items("") : List.of(body)) {
-      alerts.add(
-          () ->
-              mapping.isEmpty()
-                  ? cloudEvent(post, headers, item)
-                  : mapped(post, bindings.with("item", item.value())).detail(item));
+      alerts.add(() ->
+          mapping.isEmpty()
+              ? cloudEvent(post, headers, item)
+              : mapped(post, bindings.with("item", item.value())).detail(item));
     }
     return alerts.done(0);
   }
@@ -75,16 +74,14 @@ final class GenericSource implements AlertSource {
   private static SortedMap<String, String> headers(AlertDelivery post) {
     SortedMap<String, String> seen = new TreeMap<>(post.headers());
     seen.keySet()
-        .removeIf(
-            name ->
-                !post.settings()
-                        .hmac()
-                        .map(
-                            hmac ->
-                                name.equalsIgnoreCase(hmac.form().idHeader())
-                                    || name.equalsIgnoreCase(hmac.form().timestampHeader()))
-                        .orElse(name.startsWith("ce-"))
-                    || post.settings().tokenHeader().filter(name::equalsIgnoreCase).isPresent());
+        .removeIf(name ->
+            !post.settings()
+                    .hmac()
+                    .map(hmac ->
+                        name.equalsIgnoreCase(hmac.form().idHeader())
+                            || name.equalsIgnoreCase(hmac.form().timestampHeader()))
+                    .orElse(name.startsWith("ce-"))
+                || post.settings().tokenHeader().filter(name::equalsIgnoreCase).isPresent());
     return seen;
   }
 
@@ -118,20 +115,17 @@ final class GenericSource implements AlertSource {
   private static AlertBuilder mapped(AlertDelivery post, Bindings bindings) {
     SortedMap<String, String> mapping = post.settings().mapping();
     SortedMap<String, String> values = new TreeMap<>();
-    mapping.forEach(
-        (key, expression) -> {
-          if (!key.equals("each")) {
-            evaluate(expression, bindings)
-                .ifPresent(
-                    value ->
-                        values.put(
-                            key,
-                            Values.text(value)
-                                .orElseThrow(
-                                    () ->
-                                        PostedJson.unreadable(Text.of("mapping.not-text", key)))));
-          }
-        });
+    mapping.forEach((key, expression) -> {
+      if (!key.equals("each")) {
+        evaluate(expression, bindings)
+            .ifPresent(value ->
+                values.put(
+                    key,
+                    Values.text(value)
+                        .orElseThrow(
+                            () -> PostedJson.unreadable(Text.of("mapping.not-text", key)))));
+      }
+    });
     PostedJson fields = json(values, "mapping");
     AlertBuilder alert =
         new AlertBuilder(
@@ -145,12 +139,11 @@ final class GenericSource implements AlertSource {
     post.settings().window().ifPresent(alert::window);
     Stream.of("severity", "account", "region", "cluster")
         .forEach(name -> alert.label(name, fields.text("/" + name)));
-    values.forEach(
-        (key, value) -> {
-          if (key.startsWith(LABEL)) {
-            alert.label(key.substring(LABEL.length()), value);
-          }
-        });
+    values.forEach((key, value) -> {
+      if (key.startsWith(LABEL)) {
+        alert.label(key.substring(LABEL.length()), value);
+      }
+    });
     return switch (mapping.containsKey("status") ? fields.text("/status") : "firing") {
       case "firing" -> alert;
       case "resolved" ->

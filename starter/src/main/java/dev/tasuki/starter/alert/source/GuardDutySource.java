@@ -87,13 +87,12 @@ final class GuardDutySource implements AlertSource {
   /** EKS, Karpenter and self-managed groups each tag their instances in their own way. */
   private static String clusterInTags(List<PostedJson> tags) {
     return tags.stream()
-        .map(
-            tag ->
-                tag.text("/key").startsWith(OWNED_BY)
-                    ? tag.text("/key").substring(OWNED_BY.length())
-                    : tag.text("/key").matches("(aws:)?eks:(eks-)?cluster-name")
-                        ? tag.text("/value")
-                        : "")
+        .map(tag ->
+            tag.text("/key").startsWith(OWNED_BY)
+                ? tag.text("/key").substring(OWNED_BY.length())
+                : tag.text("/key").matches("(aws:)?eks:(eks-)?cluster-name")
+                    ? tag.text("/value")
+                    : "")
         .filter(name -> !name.isEmpty())
         .distinct()
         .reduce((_, _) -> "")

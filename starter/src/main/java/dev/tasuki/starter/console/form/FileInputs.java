@@ -37,13 +37,12 @@ public final class FileInputs {
   /** The inputs of these parameters, with an upload for each that takes a file. */
   public static List<Input> among(List<Input> inputs, List<Parameter> parameters, PageWords words) {
     return inputs.stream()
-        .map(
-            input ->
-                parameters.stream()
-                    .filter(it -> it.asksForFile() && it.name().equals(input.label()))
-                    .findFirst()
-                    .map(parameter -> upload(input, parameter, words))
-                    .orElse(input))
+        .map(input ->
+            parameters.stream()
+                .filter(it -> it.asksForFile() && it.name().equals(input.label()))
+                .findFirst()
+                .map(parameter -> upload(input, parameter, words))
+                .orElse(input))
         .toList();
   }
 

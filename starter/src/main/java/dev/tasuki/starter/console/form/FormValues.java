@@ -89,11 +89,10 @@ public record FormValues(SortedMap<String, String> values) {
     try {
       return find(name)
           .map(text -> text.matches("[0-9]{4}-.*") ? text : "")
-          .map(
-              text ->
-                  LocalDateTime.parse(text.contains("T") ? text : text + "T00:00")
-                      .atZone(zone)
-                      .toInstant());
+          .map(text ->
+              LocalDateTime.parse(text.contains("T") ? text : text + "T00:00")
+                  .atZone(zone)
+                  .toInstant());
     } catch (DateTimeException e) {
       throw wrong(name);
     }
@@ -131,9 +130,8 @@ public record FormValues(SortedMap<String, String> values) {
     SortedMap<String, Object> found = new TreeMap<>();
     values.keySet().stream()
         .filter(name -> name.startsWith(prefix))
-        .forEach(
-            name ->
-                find(name).ifPresent(value -> found.put(name.substring(prefix.length()), value)));
+        .forEach(name ->
+            find(name).ifPresent(value -> found.put(name.substring(prefix.length()), value)));
     return found;
   }
 

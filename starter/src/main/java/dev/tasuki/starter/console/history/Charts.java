@@ -37,11 +37,8 @@ final class Charts {
     IncidentMetrics metrics = IncidentMetrics.of(all, from, until, words.now(), words.zone());
     List<IncidentView> real =
         all.stream()
-            .filter(
-                it ->
-                    !it.opening().drill()
-                        && !it.opened().isBefore(from)
-                        && it.opened().isBefore(until))
+            .filter(it ->
+                !it.opening().drill() && !it.opened().isBefore(from) && it.opened().isBefore(until))
             .sorted(Comparator.comparing(IncidentView::opened))
             .toList();
     return List.of(
@@ -61,12 +58,11 @@ final class Charts {
             .limit(RUNBOOKS)
             .toList();
     return most.stream()
-        .map(
-            group ->
-                new Outcomes(
-                    titles.apply(group.getFirst().runbook()),
-                    group.size(),
-                    shares(group, most.getFirst().size())))
+        .map(group ->
+            new Outcomes(
+                titles.apply(group.getFirst().runbook()),
+                group.size(),
+                shares(group, most.getFirst().size())))
         .toList();
   }
 

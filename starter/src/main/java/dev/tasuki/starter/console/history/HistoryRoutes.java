@@ -144,9 +144,8 @@ final class HistoryRoutes {
     Predicate<String> ofIncident =
         run ->
             incident
-                .map(
-                    it ->
-                        it.runs().stream().anyMatch(one -> (run + ":").startsWith(one.id() + ":")))
+                .map(it ->
+                    it.runs().stream().anyMatch(one -> (run + ":").startsWith(one.id() + ":")))
                 .orElse(true);
     return new PageReply.Screen(
         "history",
@@ -164,10 +163,9 @@ final class HistoryRoutes {
                         words)),
             configuration
                 .journal()
-                .map(
-                    _ ->
-                        Reading.of(
-                            words, () -> journal.activity(visit.person(), filter, ofIncident)))));
+                .map(_ ->
+                    Reading.of(
+                        words, () -> journal.activity(visit.person(), filter, ofIncident)))));
   }
 
   private List<DelayedStart> upcoming(Visit visit, RunFilter filter) {
@@ -190,12 +188,11 @@ final class HistoryRoutes {
   private List<IncidentView> incidents(Visit visit, RunFilter filter, Instant from) {
     return incidents.since(visit.person(), from).stream()
         .filter(it -> filter.target().map(it.opening().targets()::contains).orElse(true))
-        .filter(
-            it ->
-                filter
-                    .person()
-                    .map(name -> it.log().stream().anyMatch(entry -> entry.by().equals(name)))
-                    .orElse(true))
+        .filter(it ->
+            filter
+                .person()
+                .map(name -> it.log().stream().anyMatch(entry -> entry.by().equals(name)))
+                .orElse(true))
         .toList();
   }
 

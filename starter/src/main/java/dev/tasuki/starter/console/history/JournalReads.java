@@ -76,26 +76,21 @@ final class JournalReads {
             "",
             "");
     Deque<JournalRow> newest =
-        read(
-            store -> {
-              Deque<JournalRow> last = new ArrayDeque<>();
-              search
-                  .in(store)
-                  // Alerts, schedules and clients have a colon in their names.
-                  .filter(
-                      row ->
-                          !row.run().isEmpty()
-                              && !row.person().contains(":")
-                              && wantedRun.test(row.run()))
-                  .forEachOrdered(
-                      row -> {
-                        last.addFirst(row);
-                        if (last.size() > LOOKED_AT) {
-                          last.removeLast();
-                        }
-                      });
-              return last;
-            });
+        read(store -> {
+          Deque<JournalRow> last = new ArrayDeque<>();
+          search
+              .in(store)
+              // Alerts, schedules and clients have a colon in their names.
+              .filter(row ->
+                  !row.run().isEmpty() && !row.person().contains(":") && wantedRun.test(row.run()))
+              .forEachOrdered(row -> {
+                last.addFirst(row);
+                if (last.size() > LOOKED_AT) {
+                  last.removeLast();
+                }
+              });
+          return last;
+        });
     Map<String, Boolean> visible = new HashMap<>();
     return newest.stream()
         .filter(row -> visible.computeIfAbsent(row.run(), run -> runs.mayView(reader, run)))
@@ -146,9 +141,8 @@ final class JournalReads {
     JournalSettings settings =
         configuration
             .journal()
-            .orElseThrow(
-                () ->
-                    new RunbookException(RunbookError.USAGE_WRONG, Text.of("console.no-journal")));
+            .orElseThrow(() ->
+                new RunbookException(RunbookError.USAGE_WRONG, Text.of("console.no-journal")));
     try (JournalStore store = Journals.store(settings.location(), secrets)) {
       return read.from(store);
     } catch (IOException | UncheckedIOException e) {

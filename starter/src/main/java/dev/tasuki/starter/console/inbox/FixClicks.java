@@ -23,10 +23,9 @@ public final class FixClicks {
     return start
         .started()
         .map(it -> new PageReply.Moved(PagePaths.run(it.id()), ""))
-        .orElseGet(
-            () ->
-                new PageReply.Moved(
-                    PagePaths.offer(start.request().runbook(), run, offer),
-                    visit.words().text("web.fix.needs-plan")));
+        .orElseGet(() ->
+            new PageReply.Moved(
+                PagePaths.offer(start.request().runbook(), run, offer),
+                visit.words().text("web.fix.needs-plan")));
   }
 }

@@ -97,10 +97,9 @@ final class InboxRoutes {
                 : visit.person();
     Map<Boolean, List<Row>> yours =
         all.rows().stream()
-            .filter(
-                row ->
-                    visible.computeIfAbsent(
-                        row.audience(), _ -> row.listed().visibleTo(visit.person(), allowances)))
+            .filter(row ->
+                visible.computeIfAbsent(
+                    row.audience(), _ -> row.listed().visibleTo(visit.person(), allowances)))
             .collect(Collectors.partitioningBy(row -> isAsked(deciding.apply(row), row)));
     boolean others = visit.query().get("for").equals("others");
     List<Row> wanted = yours.getOrDefault(!others, List.of());
@@ -108,14 +107,13 @@ final class InboxRoutes {
     Map<String, RunView> views = waiting.views(rows);
     List<InboxPage.Item> items =
         rows.stream()
-            .flatMap(
-                row ->
-                    item(
-                        visit,
-                        deciding.apply(row),
-                        row,
-                        Optional.ofNullable(views.get(row.summary().id())))
-                        .stream())
+            .flatMap(row ->
+                item(
+                    visit,
+                    deciding.apply(row),
+                    row,
+                    Optional.ofNullable(views.get(row.summary().id())))
+                    .stream())
             .toList();
     int gone = rows.size() - items.size();
     return new PageReply.Screen(
@@ -133,19 +131,18 @@ final class InboxRoutes {
 
   private boolean isAsked(Person person, Row row) {
     return row.waits().stream()
-        .anyMatch(
-            wait ->
-                switch (wait.what()) {
-                  case QUESTION -> Quorum.inAny(person, wait.who());
-                  case HOLD ->
-                      allowances.mayCommand(
-                          person,
-                          row.summary().runbook(),
-                          row.summary().target(),
-                          row.environment(),
-                          row.summary().mode());
-                  case MESSAGE -> false;
-                });
+        .anyMatch(wait ->
+            switch (wait.what()) {
+              case QUESTION -> Quorum.inAny(person, wait.who());
+              case HOLD ->
+                  allowances.mayCommand(
+                      person,
+                      row.summary().runbook(),
+                      row.summary().target(),
+                      row.environment(),
+                      row.summary().mode());
+              case MESSAGE -> false;
+            });
   }
 
   /** Empty for a run that has gone on since it was listed. */
@@ -159,36 +156,33 @@ final class InboxRoutes {
     RunView view = known.get();
     Stream<InboxPage.Item> approvals =
         view.open().approvals().stream()
-            .map(
-                it ->
-                    item(
-                        row,
-                        known,
-                        RunPages.mayAnswer(person, view, it) ? "approval" : "other-approver",
-                        it.ask(),
-                        runbook,
-                        it.risk().word()));
+            .map(it ->
+                item(
+                    row,
+                    known,
+                    RunPages.mayAnswer(person, view, it) ? "approval" : "other-approver",
+                    it.ask(),
+                    runbook,
+                    it.risk().word()));
     Stream<InboxPage.Item> forms =
         view.open().forms().stream()
             .map(it -> item(row, known, "form", visit.words().said(it.promptText()), runbook, ""));
     Stream<InboxPage.Item> held =
         view.open().held().stream()
-            .map(
-                it ->
-                    item(
-                        row,
-                        known,
-                        "held",
-                        StepRow.title(view, it.path(), visit.words().language()),
-                        runbook,
-                        ""));
+            .map(it ->
+                item(
+                    row,
+                    known,
+                    "held",
+                    StepRow.title(view, it.path(), visit.words().language()),
+                    runbook,
+                    ""));
     return Stream.of(held, approvals, forms)
         .flatMap(items -> items)
         .min(Comparator.comparing(it -> it.kind().equals("other-approver")))
         // A view that is older than the row knows nothing of what the run waits for now.
-        .or(
-            () ->
-                isOlder(view, row) ? item(visit, person, row, Optional.empty()) : Optional.empty());
+        .or(() ->
+            isOlder(view, row) ? item(visit, person, row, Optional.empty()) : Optional.empty());
   }
 
   private InboxPage.Item item(

@@ -39,9 +39,8 @@ public record OpenProblems(
   public static String headline(OpenFailure failure, PageWords words) {
     return failure
         .headline()
-        .orElseGet(
-            () ->
-                failure.object().isEmpty() ? words.text("web.failure.unnamed") : failure.object());
+        .orElseGet(() ->
+            failure.object().isEmpty() ? words.text("web.failure.unnamed") : failure.object());
   }
 
   /** The button that starts a fix. */

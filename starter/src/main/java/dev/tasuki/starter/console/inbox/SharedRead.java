@@ -66,13 +66,12 @@ final class SharedRead<T> {
     return get()
         .thenAccept(_ -> {})
         .completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS)
-        .handle(
-            (_, thrown) -> {
-              if (thrown != null && !(thrown.getCause() instanceof RunbookException)) {
-                throw new CompletionException(thrown.getCause());
-              }
-              return known(nanos.getAsLong());
-            });
+        .handle((_, thrown) -> {
+          if (thrown != null && !(thrown.getCause() instanceof RunbookException)) {
+            throw new CompletionException(thrown.getCause());
+          }
+          return known(nanos.getAsLong());
+        });
   }
 
   private LastKnown<T> known(long now) {

@@ -94,11 +94,10 @@ public final class WaitingRuns {
     var _ =
         listing
             .get()
-            .exceptionally(
-                failure -> {
-                  LOG.debug("the inbox is not renewed; a reader will get the failure", failure);
-                  return null;
-                });
+            .exceptionally(failure -> {
+              LOG.debug("the inbox is not renewed; a reader will get the failure", failure);
+              return null;
+            });
   }
 
   LastKnown<Listing> all() {
@@ -108,17 +107,15 @@ public final class WaitingRuns {
   /** The views that are there in time, by id. */
   Map<String, RunView> views(List<Row> rows) {
     Map<String, CompletableFuture<RunView>> asked = new HashMap<>();
-    rows.forEach(
-        row ->
-            asked.put(
-                row.summary().id(),
-                views.asMap().computeIfAbsent(row.summary().id(), this::view).get()));
+    rows.forEach(row ->
+        asked.put(
+            row.summary().id(),
+            views.asMap().computeIfAbsent(row.summary().id(), this::view).get()));
     CompletableFuture.allOf(asked.values().toArray(CompletableFuture<?>[]::new))
-        .exceptionally(
-            failure -> {
-              LOG.debug("a row of the inbox is shown without its details", failure);
-              return null;
-            })
+        .exceptionally(failure -> {
+          LOG.debug("a row of the inbox is shown without its details", failure);
+          return null;
+        })
         .completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
         .join();
     return asked.entrySet().stream()

@@ -45,10 +45,8 @@ public record OutputScreen(RunView run, List<ScriptLog> logs, boolean more, bool
     }
     return all.stream()
         .skip(Math.max(0, all.size() - LAST_LINES))
-        .map(
-            line ->
-                new OutputLine(
-                    line.number(), line.channel(), ShortText.of(line.text(), LONGEST_LINE)))
+        .map(line ->
+            new OutputLine(line.number(), line.channel(), ShortText.of(line.text(), LONGEST_LINE)))
         .toList();
   }
 

@@ -74,10 +74,8 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
     }
     return forms.stream()
         .filter(_ -> may(Verb.DECIDE))
-        .map(
-            form ->
-                about(form, request.gate(), request.revision())
-                    .carrying("digest", request.digest()))
+        .map(form ->
+            about(form, request.gate(), request.revision()).carrying("digest", request.digest()))
         .toList();
   }
 

@@ -248,10 +248,9 @@ final class RunPageRoutes {
         .value()
         .orElse(List.of())
         .stream()
-        .filter(
-            it ->
-                it.scope() == SwitchScope.EVERYTHING
-                    || (it.scope() == SwitchScope.TARGET && it.name().equals(run.target().name())))
+        .filter(it ->
+            it.scope() == SwitchScope.EVERYTHING
+                || (it.scope() == SwitchScope.TARGET && it.name().equals(run.target().name())))
         .toList();
   }
 
@@ -271,13 +270,11 @@ final class RunPageRoutes {
   private List<FixOffer> next(Visit visit, RunView run) {
     Locale language = visit.words().language();
     return FixOffer.shown(run, language).stream()
-        .map(
-            offer ->
-                offer.titled(
-                    id ->
-                        id.equals(run.runbook())
-                            ? Text.of("view.fix.own", titles.of(id, language)).in(language)
-                            : titles.of(id, language)))
+        .map(offer ->
+            offer.titled(id ->
+                id.equals(run.runbook())
+                    ? Text.of("view.fix.own", titles.of(id, language)).in(language)
+                    : titles.of(id, language)))
         .toList();
   }
 }

@@ -38,26 +38,25 @@ public record StepRow(
     Instant end = run.progress().ended().orElse(words.now());
     long total = Math.max(1, Duration.between(run.start().at(), end).toMillis());
     return ShownSteps.of(run, words.language(), words::withLocalTimes).stream()
-        .map(
-            heading -> {
-              StepView step = heading.step();
-              Optional<Duration> took =
-                  step.started().map(at -> Duration.between(at, step.ended().orElse(end)));
-              long from =
-                  Duration.between(run.start().at(), step.started().orElse(end)).toMillis()
-                      * WHOLE
-                      / total;
-              long width =
-                  took.map(it -> Math.max(NARROWEST, it.toMillis() * WHOLE / total)).orElse(0L);
-              return new StepRow(
-                  step,
-                  heading.depth(),
-                  capitalised(step, heading.text()),
-                  took,
-                  Math.clamp(from, 0, WHOLE - NARROWEST),
-                  width,
-                  child(run, step));
-            })
+        .map(heading -> {
+          StepView step = heading.step();
+          Optional<Duration> took =
+              step.started().map(at -> Duration.between(at, step.ended().orElse(end)));
+          long from =
+              Duration.between(run.start().at(), step.started().orElse(end)).toMillis()
+                  * WHOLE
+                  / total;
+          long width =
+              took.map(it -> Math.max(NARROWEST, it.toMillis() * WHOLE / total)).orElse(0L);
+          return new StepRow(
+              step,
+              heading.depth(),
+              capitalised(step, heading.text()),
+              took,
+              Math.clamp(from, 0, WHOLE - NARROWEST),
+              width,
+              child(run, step));
+        })
         .toList();
   }
 

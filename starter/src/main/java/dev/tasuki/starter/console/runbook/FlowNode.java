@@ -57,21 +57,17 @@ public record FlowNode(
     PlannedStep step = tree.getFirst();
     List<FlowNode> nodes = nodes(step, tree.subList(1, tree.size()));
     return step.gate()
-        .map(
-            ask ->
-                List.of(
-                    node(
-                        "gate",
-                        ask,
-                        "",
-                        step,
-                        nodes.stream()
-                            .map(
-                                node ->
-                                    node.when().equals(step.when().orElse(""))
-                                        ? node.always()
-                                        : node)
-                            .toList())))
+        .map(ask ->
+            List.of(
+                node(
+                    "gate",
+                    ask,
+                    "",
+                    step,
+                    nodes.stream()
+                        .map(node ->
+                            node.when().equals(step.when().orElse("")) ? node.always() : node)
+                        .toList())))
         .orElse(nodes);
   }
 

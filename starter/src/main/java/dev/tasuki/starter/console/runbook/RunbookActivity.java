@@ -37,11 +37,10 @@ public record RunbookActivity(
     /** Those of each mode that has an ended run, executions first. */
     static List<Figures> of(List<RunSummary> runs) {
       return Stream.of(Mode.EXECUTE, Mode.DIAGNOSE, Mode.DRY_RUN)
-          .map(
-              mode ->
-                  runs.stream()
-                      .filter(run -> run.mode().equals(mode.word()) && run.ended().isPresent())
-                      .toList())
+          .map(mode ->
+              runs.stream()
+                  .filter(run -> run.mode().equals(mode.word()) && run.ended().isPresent())
+                  .toList())
           .filter(ended -> !ended.isEmpty())
           .map(Figures::ofOneMode)
           .toList();

@@ -283,20 +283,15 @@ final class StartRoutes {
     boolean proposed = query.find("proposal").isPresent();
     Optional<SortedMap<String, Object>> parameters =
         proposed
-            ? from.flatMap(
-                    run ->
-                        run.results().proposals().stream()
-                            .skip(query.number("proposal"))
-                            .findFirst())
+            ? from.flatMap(run ->
+                    run.results().proposals().stream().skip(query.number("proposal")).findFirst())
                 .map(RunProposal::parameters)
-            : from.map(
-                run ->
-                    query
-                        .find("offer")
-                        .flatMap(
-                            _ -> FixOffer.of(run).stream().skip(query.number("offer")).findFirst())
-                        .map(FixOffer::parameters)
-                        .orElseGet(run::parametersForExecution));
+            : from.map(run ->
+                query
+                    .find("offer")
+                    .flatMap(_ -> FixOffer.of(run).stream().skip(query.number("offer")).findFirst())
+                    .map(FixOffer::parameters)
+                    .orElseGet(run::parametersForExecution));
     return new StartRequest(
         id,
         from.map(run -> run.target().name()).or(() -> query.find("target")),

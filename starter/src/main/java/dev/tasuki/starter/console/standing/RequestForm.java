@@ -25,12 +25,11 @@ public record RequestForm(Visit visit, StandingDraft draft) {
     List<Input> inputs = new ArrayList<>();
     draft
         .parameters()
-        .forEach(
-            (name, bound) ->
-                inputs.add(
-                    Input.line(PARAMETER + name, words.text("web.standing.parameter", name))
-                        .holding(bound)
-                        .optional()));
+        .forEach((name, bound) ->
+            inputs.add(
+                Input.line(PARAMETER + name, words.text("web.standing.parameter", name))
+                    .holding(bound)
+                    .optional()));
     inputs.add(
         Input.line("integration", words.text("web.standing.integration"))
             .holding(draft.integration())
@@ -75,9 +74,8 @@ public record RequestForm(Visit visit, StandingDraft draft) {
     SortedMap<String, String> parameters = new TreeMap<>();
     draft
         .parameters()
-        .forEach(
-            (name, shown) ->
-                edited(PARAMETER + name, shown).ifPresent(bound -> parameters.put(name, bound)));
+        .forEach((name, shown) ->
+            edited(PARAMETER + name, shown).ifPresent(bound -> parameters.put(name, bound)));
     List<String> losses = List.copyOf(form.below(LOSS).keySet());
     return new StandingRequest(
         visit.query().get("from"),

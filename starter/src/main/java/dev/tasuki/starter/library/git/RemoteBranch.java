@@ -59,11 +59,10 @@ public final class RemoteBranch {
       ObjectId head =
           server
               .head(branch.name())
-              .orElseThrow(
-                  () ->
-                      new RunbookException(
-                          RunbookError.RUNBOOKS_REFUSED,
-                          Text.of("git.no-branch", branch.repository().project(), branch.name())));
+              .orElseThrow(() ->
+                  new RunbookException(
+                      RunbookError.RUNBOOKS_REFUSED,
+                      Text.of("git.no-branch", branch.repository().project(), branch.name())));
       BranchCommit commit = new BranchCommit(branch.title(), head.name());
       return known.equals(Optional.of(commit))
           ? Optional.empty()

@@ -170,11 +170,10 @@ public record ListedRun(WorkflowExecutionMetadata run) {
         started(),
         Optional.ofNullable(run.getCloseTime()),
         lock.map(key -> "waits for the lock " + RunLock.shown(key))
-            .or(
-                () ->
-                    waitsFor
-                        .filter(RunSummary.WaitsFor.OTHER::equals)
-                        .map(_ -> "waits for a time, a condition or an answer"))
+            .or(() ->
+                waitsFor
+                    .filter(RunSummary.WaitsFor.OTHER::equals)
+                    .map(_ -> "waits for a time, a condition or an answer"))
             .orElseGet(() -> now(RunState.shown(state, verified, caveat()))),
         waitsFor,
         lock,

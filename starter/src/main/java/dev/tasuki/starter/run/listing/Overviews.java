@@ -71,9 +71,8 @@ public final class Overviews {
     shown.addAll(
         merged(
             all.subList(MOST, all.size()).stream()
-                .map(
-                    one ->
-                        new Overview.Open(one.what(), OTHER, OTHER, one.number(), one.since()))));
+                .map(one ->
+                    new Overview.Open(one.what(), OTHER, OTHER, one.number(), one.since()))));
     return shown;
   }
 
@@ -89,12 +88,11 @@ public final class Overviews {
 
   private static List<Overview.Open> merged(Stream<Overview.Open> all) {
     SortedMap<String, Overview.Open> byName = new TreeMap<>();
-    all.forEach(
-        one ->
-            byName.merge(
-                String.join(" ", one.what().name(), one.runbook(), one.group()),
-                one,
-                Overview.Open::with));
+    all.forEach(one ->
+        byName.merge(
+            String.join(" ", one.what().name(), one.runbook(), one.group()),
+            one,
+            Overview.Open::with));
     return byName.values().stream().sorted(Comparator.comparing(Overview.Open::since)).toList();
   }
 }

@@ -111,15 +111,14 @@ public record RunFilter(
     return Arrays.stream(RunState.values())
         .filter(state -> state.word().equals(word))
         .findFirst()
-        .orElseThrow(
-            () ->
-                wrong(
-                    Text.of(
-                        "filter.unknown-state",
-                        Bounded.line(word, 40),
-                        Arrays.stream(RunState.values())
-                            .map(RunState::word)
-                            .collect(Collectors.joining(", ")))));
+        .orElseThrow(() ->
+            wrong(
+                Text.of(
+                    "filter.unknown-state",
+                    Bounded.line(word, 40),
+                    Arrays.stream(RunState.values())
+                        .map(RunState::word)
+                        .collect(Collectors.joining(", ")))));
   }
 
   private static Instant time(String text, Instant now) {

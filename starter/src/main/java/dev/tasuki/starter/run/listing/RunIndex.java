@@ -65,16 +65,15 @@ public final class RunIndex {
   public Page list(RunFilter filter, Predicate<ListedRun> visible) {
     int end = filter.page() * RunFilter.PAGE;
     List<ListedRun> found =
-        namespace.ask(
-            attributes ->
-                temporal
-                    .visibility()
-                    .list(
-                        RunQuery.of(attributes).of(filter).text(),
-                        visible.and(run -> isOfPerson(run, filter)),
-                        end + SEARCHED,
-                        filter::takes,
-                        end + 1));
+        namespace.ask(attributes ->
+            temporal
+                .visibility()
+                .list(
+                    RunQuery.of(attributes).of(filter).text(),
+                    visible.and(run -> isOfPerson(run, filter)),
+                    end + SEARCHED,
+                    filter::takes,
+                    end + 1));
     List<ListedRun> page =
         found.stream().skip(end - (long) RunFilter.PAGE).limit(RunFilter.PAGE).toList();
     SortedMap<String, String> queues =
@@ -97,16 +96,15 @@ public final class RunIndex {
   /** The first {@value #SEARCHED} runs of a filter, the open ones first. */
   public Found all(RunFilter filter, Predicate<ListedRun> visible) {
     List<ListedRun> found =
-        namespace.ask(
-            attributes ->
-                temporal
-                    .visibility()
-                    .list(
-                        RunQuery.of(attributes).of(filter).text(),
-                        visible.and(run -> isOfPerson(run, filter)),
-                        SEARCHED,
-                        _ -> true,
-                        SEARCHED));
+        namespace.ask(attributes ->
+            temporal
+                .visibility()
+                .list(
+                    RunQuery.of(attributes).of(filter).text(),
+                    visible.and(run -> isOfPerson(run, filter)),
+                    SEARCHED,
+                    _ -> true,
+                    SEARCHED));
     return new Found(found.stream().filter(filter::takes).toList(), found.size() == SEARCHED);
   }
 
@@ -123,14 +121,13 @@ public final class RunIndex {
   /** A part of every wanted open run, the newest first. Temporal sends a thousand in one answer. */
   public <T> List<T> allOpen(Predicate<ListedRun> wanted, Function<ListedRun, T> part) {
     return namespace
-        .ask(
-            found ->
-                temporal
-                    .visibility()
-                    .all(
-                        RunQuery.of(found).open().text(),
-                        wanted,
-                        run -> Map.entry(run.started(), part.apply(run))))
+        .ask(found ->
+            temporal
+                .visibility()
+                .all(
+                    RunQuery.of(found).open().text(),
+                    wanted,
+                    run -> Map.entry(run.started(), part.apply(run))))
         .stream()
         .sorted(Map.Entry.comparingByKey(Comparator.reverseOrder()))
         .map(Map.Entry::getValue)
@@ -139,14 +136,13 @@ public final class RunIndex {
 
   /** The open runs that have a temporary measure to end, in no order. */
   public List<ListedRun> withTemporaryMeasure(Predicate<ListedRun> visible) {
-    return namespace.ask(
-        found ->
-            temporal
-                .visibility()
-                .all(
-                    RunQuery.of(found).open().perhapsTemporary().text(),
-                    run -> run.temporary().isPresent() && visible.test(run),
-                    run -> run));
+    return namespace.ask(found ->
+        temporal
+            .visibility()
+            .all(
+                RunQuery.of(found).open().perhapsTemporary().text(),
+                run -> run.temporary().isPresent() && visible.test(run),
+                run -> run));
   }
 
   /** Which run waits for which lock, as far as workers say it in time. */
@@ -217,13 +213,12 @@ public final class RunIndex {
    * How many open runs are in this state; at most {@value #SEARCHED} where none can be found by it.
    */
   long open(RunState state) {
-    return namespace.ask(
-        found -> {
-          RunQuery all = RunQuery.of(found).open();
-          return all.surelyIn(state)
-              .map(known -> temporal.visibility().count(known.text()))
-              .orElseGet(() -> (long) open(all, state).size());
-        });
+    return namespace.ask(found -> {
+      RunQuery all = RunQuery.of(found).open();
+      return all.surelyIn(state)
+          .map(known -> temporal.visibility().count(known.text()))
+          .orElseGet(() -> (long) open(all, state).size());
+    });
   }
 
   /**
@@ -240,9 +235,8 @@ public final class RunIndex {
   /** The same with the restricted ones. */
   public List<ListedRun> waitingOrHeld() {
     return Stream.of(RunState.WAITING, RunState.HELD)
-        .flatMap(
-            state ->
-                namespace.ask(found -> open(RunQuery.of(found).open().in(state), state)).stream())
+        .flatMap(state ->
+            namespace.ask(found -> open(RunQuery.of(found).open().in(state), state)).stream())
         .toList();
   }
 
@@ -274,11 +268,10 @@ public final class RunIndex {
 
   private List<ListedRun> find(
       UnaryOperator<RunQuery> which, Predicate<ListedRun> wanted, int limit) {
-    return namespace.ask(
-        found ->
-            temporal
-                .visibility()
-                .list(which.apply(RunQuery.of(found)).text(), SEARCHED, wanted, limit));
+    return namespace.ask(found ->
+        temporal
+            .visibility()
+            .list(which.apply(RunQuery.of(found)).text(), SEARCHED, wanted, limit));
   }
 
   /** What Temporal knows of a run without any worker, in one line. */

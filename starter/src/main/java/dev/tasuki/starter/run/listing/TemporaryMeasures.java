@@ -52,11 +52,9 @@ public final class TemporaryMeasures {
 
   private static Map<ListedRun, TemporaryMeasure> fromMemos(List<ListedRun> runs) {
     Map<ListedRun, TemporaryMeasure> measures = new HashMap<>();
-    runs.forEach(
-        run ->
-            run.line()
-                .ifPresent(
-                    line -> measures.put(run, measure(run, RunLine.shortened(line.nowText())))));
+    runs.forEach(run ->
+        run.line()
+            .ifPresent(line -> measures.put(run, measure(run, RunLine.shortened(line.nowText())))));
     return measures;
   }
 

@@ -17,10 +17,8 @@ record WaitingRun(
    * ask something, for as long as it has been open.
    */
   List<Waiting> open() {
-    return waiting.orElseGet(
-        () ->
-            List.of(
-                new Waiting(
-                    held ? Waiting.What.HOLD : Waiting.What.QUESTION, List.of(), 1, started)));
+    return waiting.orElseGet(() ->
+        List.of(
+            new Waiting(held ? Waiting.What.HOLD : Waiting.What.QUESTION, List.of(), 1, started)));
   }
 }

@@ -79,9 +79,8 @@ record ForgottenRun(
                 .anyMatch(
                     step -> step.path().equals(denial.gate()) && step.state() == StepState.DENIED)
             || view.open().approvals().stream()
-                .anyMatch(
-                    open ->
-                        open.gate().equals(denial.gate()) && open.revision() > denial.revision()));
+                .anyMatch(open ->
+                    open.gate().equals(denial.gate()) && open.revision() > denial.revision()));
   }
 
   static Text denied(DecisionRecord denial) {

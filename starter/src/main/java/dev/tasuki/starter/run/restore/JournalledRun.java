@@ -41,28 +41,25 @@ record JournalledRun(String id, List<JournalRow> rows) {
     Map<String, List<JournalRow>> byRun = new LinkedHashMap<>();
     Set<String> finished = new HashSet<>();
     rows.filter(row -> !row.run().isEmpty())
-        .forEachOrdered(
-            row -> {
-              String root =
-                  Stream.of(row.run().split(":", -1)).limit(3).collect(Collectors.joining(":"));
-              boolean own = row.run().equals(root);
-              if (own && row.kind().equals(RunEntries.START)) {
-                byRun.computeIfPresent(
-                    root,
-                    (_, earlier) ->
-                        twoSides && new JournalledRun(root, earlier).end().isEmpty()
-                            ? earlier
-                            : null);
-                finished.remove(root);
-              } else if (own && row.kind().equals(RunEntries.END) && !wanted.test(root)) {
-                byRun.remove(root);
-                finished.add(root);
-              }
-              // An outcome may be written after the end of its run.
-              if (!finished.contains(root)) {
-                byRun.computeIfAbsent(root, _ -> new ArrayList<>()).add(row);
-              }
-            });
+        .forEachOrdered(row -> {
+          String root =
+              Stream.of(row.run().split(":", -1)).limit(3).collect(Collectors.joining(":"));
+          boolean own = row.run().equals(root);
+          if (own && row.kind().equals(RunEntries.START)) {
+            byRun.computeIfPresent(
+                root,
+                (_, earlier) ->
+                    twoSides && new JournalledRun(root, earlier).end().isEmpty() ? earlier : null);
+            finished.remove(root);
+          } else if (own && row.kind().equals(RunEntries.END) && !wanted.test(root)) {
+            byRun.remove(root);
+            finished.add(root);
+          }
+          // An outcome may be written after the end of its run.
+          if (!finished.contains(root)) {
+            byRun.computeIfAbsent(root, _ -> new ArrayList<>()).add(row);
+          }
+        });
     return byRun.entrySet().stream()
         .map(run -> new JournalledRun(run.getKey(), run.getValue()))
         .toList();

@@ -133,31 +133,29 @@ public final class RestoreWatch {
   public void failedOver(Failover latest, Consumer<SwitchboardCopies> adopt) {
     failover = Optional.of(latest);
     if (configuration.journal().isPresent() && !followsFailover.getAndSet(true)) {
-      looking.execute(
-          () -> {
-            try {
-              follow(latest, adopt);
-            } finally {
-              followsFailover.set(false);
-            }
-          });
+      looking.execute(() -> {
+        try {
+          follow(latest, adopt);
+        } finally {
+          followsFailover.set(false);
+        }
+      });
     }
   }
 
   private void follow(Failover latest, Consumer<SwitchboardCopies> adopt) {
     var _ =
-        withJournals(
-            journals -> {
-              long end = journals.other().isEmpty() ? 0 : journals.other().get().lastSegment();
-              List<Long> now = List.of(latest.version(), end);
-              if (!now.equals(compared)) {
-                if (end > 0 && latest.isRecent(clock.instant())) {
-                  adopt.accept(JournalledSwitches.ofOtherSide(configuration, secrets, clock));
-                }
-                compared = look(journals) ? now : compared;
-              }
-              return true;
-            });
+        withJournals(journals -> {
+          long end = journals.other().isEmpty() ? 0 : journals.other().get().lastSegment();
+          List<Long> now = List.of(latest.version(), end);
+          if (!now.equals(compared)) {
+            if (end > 0 && latest.isRecent(clock.instant())) {
+              adopt.accept(JournalledSwitches.ofOtherSide(configuration, secrets, clock));
+            }
+            compared = look(journals) ? now : compared;
+          }
+          return true;
+        });
   }
 
   /** What the journal has of a run and Temporal lacks; absent if they agree. */

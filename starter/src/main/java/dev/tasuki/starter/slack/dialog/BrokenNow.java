@@ -162,10 +162,8 @@ record BrokenNow(
         "dialog.home.pauses",
         service.pauses(visit.person()).stream()
             .sorted(Comparator.comparing(pause -> pause.scope() == SwitchScope.RUN))
-            .map(
-                pause ->
-                    Block.Section.of(
-                        SlackText.said(pause.inWords().in(visit.language()), 2 * LONGEST)))
+            .map(pause ->
+                Block.Section.of(SlackText.said(pause.inWords().in(visit.language()), 2 * LONGEST)))
             .toList());
   }
 
@@ -174,17 +172,16 @@ record BrokenNow(
     for (RunService.OpenRun run : open.reversed()) {
       RunSummary summary = run.summary();
       run.temporary()
-          .ifPresent(
-              what ->
-                  rows.add(
-                      HomeDialog.row(
-                          visit,
-                          summary.id(),
-                          visit.text(
-                              "dialog.home.since",
-                              SlackText.line(what, LONGEST),
-                              SlackText.line(summary.target(), 100),
-                              SlackText.date(summary.started())))));
+          .ifPresent(what ->
+              rows.add(
+                  HomeDialog.row(
+                      visit,
+                      summary.id(),
+                      visit.text(
+                          "dialog.home.since",
+                          SlackText.line(what, LONGEST),
+                          SlackText.line(summary.target(), 100),
+                          SlackText.date(summary.started())))));
     }
     return part(visit, "dialog.home.measures", rows);
   }

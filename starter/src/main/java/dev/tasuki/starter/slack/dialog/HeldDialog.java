@@ -73,9 +73,8 @@ record HeldDialog(RunService service) {
     SlackRequest form = visit.request();
     SortedMap<String, Object> fields = new TreeMap<>();
     fields(held, way)
-        .forEach(
-            name ->
-                form.values(ParameterFields.idOf(name)).forEach(value -> fields.put(name, value)));
+        .forEach(name ->
+            form.values(ParameterFields.idOf(name)).forEach(value -> fields.put(name, value)));
     return visit.said(
         service.command(
             visit.person(),

@@ -115,17 +115,16 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
       String queue = Integer.toString(lock.queue().size());
       rows.add(
           lock.holder()
-              .map(
-                  holder ->
-                      row(
-                          visit,
-                          holder.run(),
-                          visit.text(
-                              "dialog.locks.held",
-                              key,
-                              SlackText.code(holder.run(), 200),
-                              SlackText.date(holder.since()),
-                              queue)))
+              .map(holder ->
+                  row(
+                      visit,
+                      holder.run(),
+                      visit.text(
+                          "dialog.locks.held",
+                          key,
+                          SlackText.code(holder.run(), 200),
+                          SlackText.date(holder.since()),
+                          queue)))
               .orElseGet(() -> Block.Section.of(visit.text("dialog.locks.settles", key, queue))));
     }
     String heading =
@@ -220,26 +219,24 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
     List<String> needs = new ArrayList<>();
     view.open().approvals().stream()
         .filter(request -> page.yours().contains(request.gate()))
-        .forEach(
-            request ->
-                needs.add(
-                    visit.text(
-                        "dialog.home.question",
-                        SlackText.line(request.ask(), 200),
-                        SlackText.date(request.expires()))));
+        .forEach(request ->
+            needs.add(
+                visit.text(
+                    "dialog.home.question",
+                    SlackText.line(request.ask(), 200),
+                    SlackText.date(request.expires()))));
     view.open().forms().stream()
         .filter(form -> Quorum.inAny(visit.person(), form.who()))
         .forEach(
             form -> needs.add(visit.text("dialog.home.form", SlackText.line(form.text(), 200))));
     view.open().held().stream()
         .filter(held -> ours && !Stopped.frozen(held))
-        .forEach(
-            held ->
-                needs.add(
-                    visit.text(
-                        "dialog.home.held",
-                        SlackText.line(
-                            StepTitles.of(view).in(held.whyText()).in(visit.language()), 200))));
+        .forEach(held ->
+            needs.add(
+                visit.text(
+                    "dialog.home.held",
+                    SlackText.line(
+                        StepTitles.of(view).in(held.whyText()).in(visit.language()), 200))));
     String title =
         "*" + SlackText.line(Target.after(view.title(), view.target().name()), 200) + "*\n";
     String lines = String.join("\n", Lines.first(needs, MOST_NEEDS, visit.language()));
@@ -265,21 +262,20 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
         page,
         visit.text(heading, Integer.toString(all.size())),
         runs.stream()
-            .map(
-                run ->
-                    row(
-                        visit,
-                        run.id(),
-                        "*"
-                            + SlackText.line(titles.getOrDefault(run.runbook(), run.runbook()), 200)
-                            + "*\n"
-                            + SlackText.code(run.id(), 200)
-                            + "\n"
-                            + String.join(
-                                " · ",
-                                state(visit, run),
-                                SlackText.line(run.accountable(), 100),
-                                SlackText.date(run.started()))))
+            .map(run ->
+                row(
+                    visit,
+                    run.id(),
+                    "*"
+                        + SlackText.line(titles.getOrDefault(run.runbook(), run.runbook()), 200)
+                        + "*\n"
+                        + SlackText.code(run.id(), 200)
+                        + "\n"
+                        + String.join(
+                            " · ",
+                            state(visit, run),
+                            SlackText.line(run.accountable(), 100),
+                            SlackText.date(run.started()))))
             .toList(),
         page.after(all).size());
   }

@@ -225,10 +225,8 @@ final class IncidentCommands {
   private static SequencedMap<String, String> leftBehind(Scene at) {
     return choices(
         at.view().obstacles().stream()
-            .filter(
-                it ->
-                    it.cause() == IncidentView.Cause.DEBT
-                        || it.cause() == IncidentView.Cause.LEFTOVER),
+            .filter(it ->
+                it.cause() == IncidentView.Cause.DEBT || it.cause() == IncidentView.Cause.LEFTOVER),
         IncidentView.Obstacle::id,
         it -> it.id() + ": " + it.text());
   }

@@ -79,10 +79,8 @@ record IncidentDialog(
     return word.equals("help")
         || IncidentCommands.ALL.stream()
             .filter(form -> form.name().equals(word) && !word.equals(SIGN))
-            .anyMatch(
-                form ->
-                    form.fields().stream().filter(IncidentCommands.Field::required).count()
-                        <= given);
+            .anyMatch(form ->
+                form.fields().stream().filter(IncidentCommands.Field::required).count() <= given);
   }
 
   /** The incident whose own channel the person is in. */
@@ -117,15 +115,13 @@ record IncidentDialog(
     return IncidentCommands.ALL.stream()
         .filter(form -> form.name().equals(IncidentCommandNames.current(word)))
         .findFirst()
-        .orElseThrow(
-            () ->
-                Declined.usage(
-                    "dialog.typed.verb",
-                    "incident " + word,
-                    "incident "
-                        + NearestName.of(
-                                word, IncidentCommands.ALL.stream().map(Form::name).toList())
-                            .orElse("help")));
+        .orElseThrow(() ->
+            Declined.usage(
+                "dialog.typed.verb",
+                "incident " + word,
+                "incident "
+                    + NearestName.of(word, IncidentCommands.ALL.stream().map(Form::name).toList())
+                        .orElse("help")));
   }
 
   private SlackReply command(PersonRequest asked, Form form, String line) {

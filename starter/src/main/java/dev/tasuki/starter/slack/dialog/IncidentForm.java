@@ -58,13 +58,12 @@ record IncidentForm(Form form, Scene scene) {
   /** With what was typed so far. */
   List<Block> inputs(Map<String, String> values) {
     return form.fields().stream()
-        .<Block>map(
-            field ->
-                Block.Input.of(
-                        field.name(),
-                        scene.asked().text("dialog.incident.field." + field.name()),
-                        element(field, values.getOrDefault(field.name(), "")))
-                    .optionalIf(!field.required()))
+        .<Block>map(field ->
+            Block.Input.of(
+                    field.name(),
+                    scene.asked().text("dialog.incident.field." + field.name()),
+                    element(field, values.getOrDefault(field.name(), "")))
+                .optionalIf(!field.required()))
         .toList();
   }
 

@@ -48,10 +48,8 @@ record LoadedChoices(RunService service, TasukiConfiguration configuration) {
           start
               .target()
               .flatMap(new TargetLookup(configuration)::find)
-              .map(
-                  cluster ->
-                      service.choices(
-                          visit.person(), start.runbook(), cluster, source, typed(request)))
+              .map(cluster ->
+                  service.choices(visit.person(), start.runbook(), cluster, source, typed(request)))
               .orElse(List.of()));
     }
     Collection<String> names =

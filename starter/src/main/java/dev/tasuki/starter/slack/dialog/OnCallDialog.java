@@ -29,12 +29,11 @@ record OnCallDialog(RunService service, InstantSource clock) {
         typed
             .option("until")
             .map(OnCallDialog::moment)
-            .or(
-                () ->
-                    typed
-                        .option("for")
-                        .map(OnCallDialog::length)
-                        .map(from.orElseGet(clock::instant)::plus));
+            .or(() ->
+                typed
+                    .option("for")
+                    .map(OnCallDialog::length)
+                    .map(from.orElseGet(clock::instant)::plus));
     ShiftRequest request =
         new ShiftRequest(
             typed.subject().orElseThrow(),

@@ -66,10 +66,9 @@ record OpeningDialog(IncidentService service, TasukiConfiguration configuration)
                     InputElement.among(
                         "checkboxes",
                         Stream.of("security", "drill")
-                            .map(
-                                mark ->
-                                    InputElement.Option.of(
-                                        asked.text("dialog.incident.mark." + mark), mark))
+                            .map(mark ->
+                                InputElement.Option.of(
+                                    asked.text("dialog.incident.mark." + mark), mark))
                             .toList(),
                         List.of()))
                 .optionalIf(true)));

@@ -71,9 +71,8 @@ final class ParameterFields {
     Map<String, String> mistakes = new TreeMap<>();
     ParameterValues.check(parameters, values)
         .complaints()
-        .forEach(
-            complaint ->
-                mistakes.put(idOf(complaint.parameter()), complaint.whole().in(visit.language())));
+        .forEach(complaint ->
+            mistakes.put(idOf(complaint.parameter()), complaint.whole().in(visit.language())));
     return mistakes;
   }
 
@@ -113,10 +112,8 @@ final class ParameterFields {
       case INT, NUMBER -> number(parameter).holding(text);
       case TIMESTAMP ->
           MomentText.parse(text)
-              .map(
-                  at ->
-                      InputElement.of("datetimepicker")
-                          .with("initial_date_time", at.getEpochSecond()))
+              .map(at ->
+                  InputElement.of("datetimepicker").with("initial_date_time", at.getEpochSecond()))
               .orElse(InputElement.of("datetimepicker"));
       case URL -> InputElement.of("url_text_input").holding(text);
       case TEXT, LIST -> InputElement.line(text).with("multiline", true);

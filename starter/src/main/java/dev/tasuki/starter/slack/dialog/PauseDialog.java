@@ -75,13 +75,10 @@ record PauseDialog(RunService service) {
         request
             .run()
             .map(run -> visit.text("dialog.scope.run", SlackText.code(run, 300)))
-            .or(
-                () ->
-                    request
-                        .target()
-                        .map(
-                            target ->
-                                visit.text("dialog.scope.target", SlackText.code(target, 300))))
+            .or(() ->
+                request
+                    .target()
+                    .map(target -> visit.text("dialog.scope.target", SlackText.code(target, 300))))
             .orElse(visit.text("dialog.scope.all"));
     if (request.failover().isPresent()) {
       return Block.Section.of(visit.text("dialog.resume.failover"));
@@ -109,9 +106,8 @@ record PauseDialog(RunService service) {
         visit.request().clickId(),
         typed
             .option("failover")
-            .map(
-                version ->
-                    Optional.ofNullable(Longs.tryParse(version))
-                        .orElseThrow(() -> Declined.usage("dialog.typed.pause", typed.verb()))));
+            .map(version ->
+                Optional.ofNullable(Longs.tryParse(version))
+                    .orElseThrow(() -> Declined.usage("dialog.typed.pause", typed.verb()))));
   }
 }

@@ -32,9 +32,8 @@ final class PlanWords {
     words.lines.add("*%s* (%s)".formatted(shown(title), SlackText.code(plan.runbook(), LONGEST)));
     words.lines.add("*" + shown(card.where()) + "*");
     card.parameters()
-        .forEach(
-            (name, value) ->
-                words.lines.add("    • " + SlackText.code(name + "=" + value, 4 * LONGEST)));
+        .forEach((name, value) ->
+            words.lines.add("    • " + SlackText.code(name + "=" + value, 4 * LONGEST)));
     words.request(request);
     words.changes(card);
     words.part(

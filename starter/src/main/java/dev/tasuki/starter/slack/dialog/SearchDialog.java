@@ -67,14 +67,13 @@ record SearchDialog(RunService service) {
         new RunbookSearch(startable(visit))
             .rank(alerts, "", text).stream()
                 .limit(MOST_ABOUT)
-                .map(
-                    found ->
-                        row(
-                            visit,
-                            found.runbook(),
-                            found.because(visit.language()),
-                            labels,
-                            text.strip().lines().findFirst().orElse("")))
+                .map(found ->
+                    row(
+                        visit,
+                        found.runbook(),
+                        found.because(visit.language()),
+                        labels,
+                        text.strip().lines().findFirst().orElse("")))
                 .toList();
     return results(visit, "", rows.isEmpty() ? "dialog.search.none" : "dialog.search.about", rows);
   }
@@ -135,10 +134,9 @@ record SearchDialog(RunService service) {
     SortedMap<String, Object> given = new TreeMap<>();
     runbook
         .parameters()
-        .forEach(
-            parameter ->
-                Optional.ofNullable(labels.get(parameter.name()))
-                    .ifPresent(value -> given.put(parameter.name(), value)));
+        .forEach(parameter ->
+            Optional.ofNullable(labels.get(parameter.name()))
+                .ifPresent(value -> given.put(parameter.name(), value)));
     return Block.Row.of(
         "*"
             + SlackText.line(runbook.title(), 200)

@@ -68,10 +68,8 @@ record StartDialog(
     boolean plans = typed.verb().equals("plan");
     boolean lacks =
         runbook.parameters().stream()
-            .anyMatch(
-                one ->
-                    one.required()
-                        && Collections.disjoint(one.names(), request.parameters().keySet()));
+            .anyMatch(one ->
+                one.required() && Collections.disjoint(one.names(), request.parameters().keySet()));
     if (lacks || form.lacksTarget(runbook, request) || (typed.named().isEmpty() && !plans)) {
       return form.open(visit, request, asked.at(), List.of());
     }
@@ -225,11 +223,10 @@ record StartDialog(
     return Stream.concat(
             PlanWords.of(plan, title, asked.request(), visit.language()).stream(),
             asked.at().stream()
-                .map(
-                    at ->
-                        visit.text("dialog.delayed.plan", SlackText.date(at))
-                            + " "
-                            + visit.text("delayed.about")))
+                .map(at ->
+                    visit.text("dialog.delayed.plan", SlackText.date(at))
+                        + " "
+                        + visit.text("delayed.about")))
         .toList();
   }
 

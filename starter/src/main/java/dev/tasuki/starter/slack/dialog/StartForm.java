@@ -54,15 +54,14 @@ record StartForm(RunService service, LoadedChoices choices) {
         service.runbooks().stream()
             .collect(Collectors.toMap(one -> one.definition().id(), one -> one));
     return Optional.ofNullable(all.get(id))
-        .orElseThrow(
-            () ->
-                new Declined(
-                    RunbookError.RUNBOOK_UNKNOWN,
-                    "dialog.start.unknown",
-                    id,
-                    NearestName.of(id, all.keySet())
-                        .map(near -> "start " + near)
-                        .orElse("search " + id)));
+        .orElseThrow(() ->
+            new Declined(
+                RunbookError.RUNBOOK_UNKNOWN,
+                "dialog.start.unknown",
+                id,
+                NearestName.of(id, all.keySet())
+                    .map(near -> "start " + near)
+                    .orElse("search " + id)));
   }
 
   SlackReply offered(PersonRequest visit) {
@@ -144,10 +143,9 @@ record StartForm(RunService service, LoadedChoices choices) {
             InputElement.among(
                 "radio_buttons",
                 allowed.modes().stream()
-                    .map(
-                        mode ->
-                            InputElement.Option.of(
-                                visit.text("dialog.mode." + mode.word()), mode.word()))
+                    .map(mode ->
+                        InputElement.Option.of(
+                            visit.text("dialog.mode." + mode.word()), mode.word()))
                     .toList(),
                 List.of(allowed.initialMode(given.mode())))));
     blocks.add(visit.reason(given.reason().orElse("")).optionalIf(true));

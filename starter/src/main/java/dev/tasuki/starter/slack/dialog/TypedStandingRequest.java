@@ -60,12 +60,11 @@ record TypedStandingRequest(TypedCommand typed) {
     SortedMap<String, String> bounds = new TreeMap<>();
     typed
         .named()
-        .forEach(
-            (name, bound) -> {
-              if (name.startsWith(prefix)) {
-                bounds.put(name.substring(prefix.length()), bound);
-              }
-            });
+        .forEach((name, bound) -> {
+          if (name.startsWith(prefix)) {
+            bounds.put(name.substring(prefix.length()), bound);
+          }
+        });
     return bounds;
   }
 

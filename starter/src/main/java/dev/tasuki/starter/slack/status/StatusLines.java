@@ -69,10 +69,8 @@ public final class StatusLines {
             .in(language));
     report
         .findings()
-        .forEach(
-            found ->
-                lines.add(
-                    row(found.runbook(), said(Target.shown(found.target())), said(found.why()))));
+        .forEach(found ->
+            lines.add(row(found.runbook(), said(Target.shown(found.target())), said(found.why()))));
     return lines;
   }
 

@@ -45,18 +45,18 @@ final class AlertSourcesTest {
   @CsvSource(
       textBlock =
           """
-    alertmanager, alertmanager, KubeNodeNotReady, MEDIUM, //prod-a, node, ip-10-0-1-17
-    grafana, grafana, KubeNodeNotReady, MEDIUM, //prod-a, ruleUID, ae3x
-    sns, cloudwatch, orders-connections-critical, CRITICAL, 123456789012/eu-west-1/, DBClusterIdentifier, orders
-    sqs, cloudwatch, orders-connections-critical, CRITICAL, 123456789012/eu-west-1/, metric, DatabaseConnections
-    eventbridge, eventbridge, EKS Addon Health Degraded, MEDIUM, 123456789012/eu-west-1/arn:aws:eks:eu-west-1:123456789012:cluster/shop, source, aws.eks
-    guardduty, guardduty, Execution:Runtime/ReverseShell, HIGH, 123456789012/eu-west-1/arn:aws:eks:eu-west-1:123456789012:cluster/shop, pod, web-1
-    health, health, AWS_EC2_INSTANCE_RETIREMENT_SCHEDULED, MEDIUM, 123456789012/eu-west-1/, entity, i-0a1b2c3d
-    falco, falco, Terminal shell in container, LOW, //, pod, web-1
-    datadog, datadog, [shop] Many errors, HIGH, //shop, service, checkout
-    pagerduty, pagerduty, Checkout is down, CRITICAL, //, number, 17
-    generic, generic, com.example.login.impossible, HIGH, //, subject, aiko
-    """)
+          alertmanager, alertmanager, KubeNodeNotReady, MEDIUM, //prod-a, node, ip-10-0-1-17
+          grafana, grafana, KubeNodeNotReady, MEDIUM, //prod-a, ruleUID, ae3x
+          sns, cloudwatch, orders-connections-critical, CRITICAL, 123456789012/eu-west-1/, DBClusterIdentifier, orders
+          sqs, cloudwatch, orders-connections-critical, CRITICAL, 123456789012/eu-west-1/, metric, DatabaseConnections
+          eventbridge, eventbridge, EKS Addon Health Degraded, MEDIUM, 123456789012/eu-west-1/arn:aws:eks:eu-west-1:123456789012:cluster/shop, source, aws.eks
+          guardduty, guardduty, Execution:Runtime/ReverseShell, HIGH, 123456789012/eu-west-1/arn:aws:eks:eu-west-1:123456789012:cluster/shop, pod, web-1
+          health, health, AWS_EC2_INSTANCE_RETIREMENT_SCHEDULED, MEDIUM, 123456789012/eu-west-1/, entity, i-0a1b2c3d
+          falco, falco, Terminal shell in container, LOW, //, pod, web-1
+          datadog, datadog, [shop] Many errors, HIGH, //shop, service, checkout
+          pagerduty, pagerduty, Checkout is down, CRITICAL, //, number, 17
+          generic, generic, com.example.login.impossible, HIGH, //, subject, aiko
+          """)
   void eachSourceReadsItsSample(
       String source,
       String maker,
@@ -152,27 +152,27 @@ final class AlertSourcesTest {
       delimiter = '|',
       textBlock =
           """
-    sqs | sqs | "ALARM" | "OK" | RESOLVED | false
-    sqs | sqs | "ALARM" | "INSUFFICIENT_DATA" | IGNORED | true
-    sqs | sqs | 11:59 | 11:58 | FIRING | false
-    eventbridge | cloudwatch | "ALARM" | "ALARM", "actionsSuppressedBy": "Alarm" | IGNORED | true
-    eventbridge | eventbridge | -0001 | -0002 | FIRING | false
-    eventbridge | guardduty | -0001 | -0002 | FIRING | true
-    eventbridge | guardduty | aws.guardduty | my.app | FIRING | false
-    guardduty | guardduty | false | true | IGNORED | true
-    eventbridge | health | upcoming | closed | RESOLVED | true
-    health | health | 123456789012 | 123456789013 | FIRING | false
-    falco | falco | 11:59 | 11:50 | FIRING | true
-    falco | falco | web-1 | web-2 | FIRING | false
-    datadog | datadog | Triggered | Recovered | RESOLVED | true
-    datadog | datadog | Triggered | Re-Warn | FIRING | true
-    datadog | datadog | 8099 | 9000 | FIRING | false
-    grafana | grafana | "orgId": 1 | "orgId": 2 | FIRING | false
-    pagerduty | pagerduty | triggered | resolved | RESOLVED | false
-    pagerduty | pagerduty | incident.triggered | pagey.ping | IGNORED | false
-    pagerduty | pagerduty | null | {"name": "Tasuki"} | IGNORED | true
-    pagerduty | pagerduty | d41d | node-replace:prod-a:7f3ak27q5d | IGNORED | true
-    """)
+          sqs | sqs | "ALARM" | "OK" | RESOLVED | false
+          sqs | sqs | "ALARM" | "INSUFFICIENT_DATA" | IGNORED | true
+          sqs | sqs | 11:59 | 11:58 | FIRING | false
+          eventbridge | cloudwatch | "ALARM" | "ALARM", "actionsSuppressedBy": "Alarm" | IGNORED | true
+          eventbridge | eventbridge | -0001 | -0002 | FIRING | false
+          eventbridge | guardduty | -0001 | -0002 | FIRING | true
+          eventbridge | guardduty | aws.guardduty | my.app | FIRING | false
+          guardduty | guardduty | false | true | IGNORED | true
+          eventbridge | health | upcoming | closed | RESOLVED | true
+          health | health | 123456789012 | 123456789013 | FIRING | false
+          falco | falco | 11:59 | 11:50 | FIRING | true
+          falco | falco | web-1 | web-2 | FIRING | false
+          datadog | datadog | Triggered | Recovered | RESOLVED | true
+          datadog | datadog | Triggered | Re-Warn | FIRING | true
+          datadog | datadog | 8099 | 9000 | FIRING | false
+          grafana | grafana | "orgId": 1 | "orgId": 2 | FIRING | false
+          pagerduty | pagerduty | triggered | resolved | RESOLVED | false
+          pagerduty | pagerduty | incident.triggered | pagey.ping | IGNORED | false
+          pagerduty | pagerduty | null | {"name": "Tasuki"} | IGNORED | true
+          pagerduty | pagerduty | d41d | node-replace:prod-a:7f3ak27q5d | IGNORED | true
+          """)
   void whatChangesInAPostDecidesStatusAndEpisode(
       String source,
       String file,
@@ -242,17 +242,17 @@ final class AlertSourcesTest {
         configured(
             folder,
             """
-      source: generic, tokens: [env:T], mapping: { each: body.hits, name: body.rule, id: item.n,
-        status: 'item.open ? "firing" : "resolved"', labels: { user: item.user, token: headers.authorization } }\
-      """);
+            source: generic, tokens: [env:T], mapping: { each: body.hits, name: body.rule, id: item.n,
+              status: 'item.open ? "firing" : "resolved"', labels: { user: item.user, token: headers.authorization } }\
+            """);
     AlertBatch batch =
         read(
             post(
                 siem,
                 Map.of("authorization", "secret"),
                 """
-      {"rule": "Travel", "hits": [{"n": 1, "open": true, "user": "${1+1}"}, {"open": true}, {"n": 3, "open": false}]}
-      """));
+                {"rule": "Travel", "hits": [{"n": 1, "open": true, "user": "${1+1}"}, {"open": true}, {"n": 3, "open": false}]}
+                """));
     assertThat(batch.alerts())
         .extracting(Alert::status)
         .containsExactly(Alert.Status.FIRING, Alert.Status.RESOLVED);
@@ -290,16 +290,16 @@ final class AlertSourcesTest {
       delimiter = '|',
       textBlock =
           """
-    source: generic | has no "tokens"
-    source: sns | has no "topics"
-    source: sns, topics: [] | is empty
-    source: sns, topics: ["arn:aws:sns:a.example/:123456789012:x"] | is no ARN
-    source: sqs, tokens: [env:T] | has no "queue"
-    source: falco, tokens: [env:T], window: 0s | window
-    source: falco, tokens: [env:T], topics: [] | has no key "topics"
-    source: generic, signing-secrets: [env:T] | has no "header"
-    source: grafana, signing-secrets: [env:T], signature: { signed: "{body}" } | does not fit
-    """)
+          source: generic | has no "tokens"
+          source: sns | has no "topics"
+          source: sns, topics: [] | is empty
+          source: sns, topics: ["arn:aws:sns:a.example/:123456789012:x"] | is no ARN
+          source: sqs, tokens: [env:T] | has no "queue"
+          source: falco, tokens: [env:T], window: 0s | window
+          source: falco, tokens: [env:T], topics: [] | has no key "topics"
+          source: generic, signing-secrets: [env:T] | has no "header"
+          source: grafana, signing-secrets: [env:T], signature: { signed: "{body}" } | does not fit
+          """)
   void anIntegrationThatCannotWorkOrLetsAnybodyInIsRefused(String keys, String why)
       throws IOException {
     Loaded loaded = load(folder, keys);

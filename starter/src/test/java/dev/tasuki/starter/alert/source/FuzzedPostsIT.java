@@ -44,9 +44,9 @@ final class FuzzedPostsIT {
   private static final JsonNode ODD =
       Json.read(
           """
-    [null, true, -1, 1e999, 99999999999999999999, "", "\\u0000\\ud800", "${x}", "%s", "arn:::::", "arn:a:eks:::/", "{",
-     "+999999999-12-31T23:59:59-18:00", "9999999999999", [], [null], [[{}]], {}, {"": null}]
-    """,
+          [null, true, -1, 1e999, 99999999999999999999, "", "\\u0000\\ud800", "${x}", "%s", "arn:::::", "arn:a:eks:::/", "{",
+           "+999999999-12-31T23:59:59-18:00", "9999999999999", [], [null], [[{}]], {}, {"": null}]
+          """,
           JsonNode.class);
 
   @ParameterizedTest

@@ -47,21 +47,20 @@ final class SecurityHubSourceTest {
                 alert("sqs", ASFF),
                 alert("securityhub", event("aws.securityhub", "Findings Imported V2", ocsf)),
                 alert("eventbridge", event("aws.inspector2", "Inspector2 Finding", inspector))))
-        .allSatisfy(
-            alert ->
-                assertThat(alert.labels())
-                    .containsAllEntriesOf(
-                        Map.of(
-                            "vulnerableImage",
-                            "shop/api@" + DIGEST,
-                            "vulnerability",
-                            "CVE-2021-44228",
-                            "exploitAvailable",
-                            "true",
-                            "findingSeverity",
-                            "critical",
-                            "findingState",
-                            "open")));
+        .allSatisfy(alert ->
+            assertThat(alert.labels())
+                .containsAllEntriesOf(
+                    Map.of(
+                        "vulnerableImage",
+                        "shop/api@" + DIGEST,
+                        "vulnerability",
+                        "CVE-2021-44228",
+                        "exploitAvailable",
+                        "true",
+                        "findingSeverity",
+                        "critical",
+                        "findingState",
+                        "open")));
   }
 
   @ParameterizedTest
@@ -99,10 +98,8 @@ final class SecurityHubSourceTest {
 
   @Test
   void anEventWithoutFindingsIsRefused() {
-    assertThatThrownBy(
-            () ->
-                alert(
-                    "securityhub", event("aws.securityhub", "Security Hub Insight Results", "{}")))
+    assertThatThrownBy(() ->
+            alert("securityhub", event("aws.securityhub", "Security Hub Insight Results", "{}")))
         .hasMessageContaining("/detail/findings");
   }
 }

@@ -137,21 +137,16 @@ final class SignedPostsIT {
       assertThatThrownBy(() -> deliver(signed(message()).put(field, "x"), false))
           .hasMessageContaining("not one that SNS made");
     }
-    assertThatThrownBy(
-            () ->
-                deliver(
-                    signed(message())
-                        .put("MessageId", "9d2e-0001\nSubject\nALARM")
-                        .putNull("Subject"),
-                    false))
+    assertThatThrownBy(() ->
+            deliver(
+                signed(message()).put("MessageId", "9d2e-0001\nSubject\nALARM").putNull("Subject"),
+                false))
         .hasMessageContaining("not one that SNS made");
     assertThatThrownBy(() -> deliver(message(), false)).hasMessageContaining("raw message");
-    assertThatThrownBy(
-            () ->
-                deliver(
-                    signed(
-                        message().put("SigningCertURL", SNS + CERTIFICATE.replace("1a", "away"))),
-                    false))
+    assertThatThrownBy(() ->
+            deliver(
+                signed(message().put("SigningCertURL", SNS + CERTIFICATE.replace("1a", "away"))),
+                false))
         .hasFieldOrPropertyWithValue("error", RunbookError.ALERTS_DEFERRED);
   }
 
@@ -168,14 +163,12 @@ final class SignedPostsIT {
   })
   void aForeignOldOrSpoofedMessageIsRefusedAndNobodyIsCalled(
       String field, String value, String why) {
-    assertThatThrownBy(
-            () ->
-                deliver(
-                    signed(
-                        message()
-                            .put(
-                                field, value.replace("LOCAL", URI.create(local()).getAuthority()))),
-                    false))
+    assertThatThrownBy(() ->
+            deliver(
+                signed(
+                    message()
+                        .put(field, value.replace("LOCAL", URI.create(local()).getAuthority()))),
+                false))
         .hasMessageContaining(why)
         .hasFieldOrPropertyWithValue("error", RunbookError.UNAUTHENTICATED);
     assertThat(ASKED).isEmpty();
@@ -207,13 +200,13 @@ final class SignedPostsIT {
       delimiter = '|',
       textBlock =
           """
-    grafana | {} | key | HmacSHA256 | 1795348800: | x-grafana-alerting-signature | HEX
-    pagerduty | {} | key | HmacSHA256 | '' | x-pagerduty-signature | v1=00,v1=HEX
-    generic | { preset: github } | key | HmacSHA256 | '' | x-hub-signature-256 | sha256=HEX
-    generic | { preset: standard-webhooks } | whsec_a2V5 | HmacSHA256 | m1.1795348800. | webhook-signature | v1,AA v1,BASE64
-    generic | { header: X-Sig, algorithm: sha512, encoding: base64 } | key | HmacSHA512 | '' | x-sig | BASE64
-    generic | { header: X-Sig, algorithm: sha1, prefix: "HMAC " } | key | HmacSHA1 | '' | x-sig | HMAC HEX
-    """)
+          grafana | {} | key | HmacSHA256 | 1795348800: | x-grafana-alerting-signature | HEX
+          pagerduty | {} | key | HmacSHA256 | '' | x-pagerduty-signature | v1=00,v1=HEX
+          generic | { preset: github } | key | HmacSHA256 | '' | x-hub-signature-256 | sha256=HEX
+          generic | { preset: standard-webhooks } | whsec_a2V5 | HmacSHA256 | m1.1795348800. | webhook-signature | v1,AA v1,BASE64
+          generic | { header: X-Sig, algorithm: sha512, encoding: base64 } | key | HmacSHA512 | '' | x-sig | BASE64
+          generic | { header: X-Sig, algorithm: sha1, prefix: "HMAC " } | key | HmacSHA1 | '' | x-sig | HMAC HEX
+          """)
   void anHmacCountsForItsOwnBytesSecretAndTime(
       String source,
       String form,
@@ -256,14 +249,13 @@ final class SignedPostsIT {
     assertThatThrownBy(() -> check.accept(post(to, Map.of(), body)))
         .hasMessageContaining("no signature");
     assertThatThrownBy(() -> behind(to, "").checkHmac(good)).hasMessageContaining("no signature");
-    assertThatThrownBy(
-            () ->
-                check.accept(
-                    new AlertDelivery(
-                        to,
-                        headers,
-                        good.body(),
-                        NOW.plus(before.isEmpty() ? Duration.ofDays(3) : Duration.ofSeconds(301)))))
+    assertThatThrownBy(() ->
+            check.accept(
+                new AlertDelivery(
+                    to,
+                    headers,
+                    good.body(),
+                    NOW.plus(before.isEmpty() ? Duration.ofDays(3) : Duration.ofSeconds(301)))))
         .hasMessageContaining("signed time");
 
     Random random = new Random(Long.getLong("tasuki.fuzz.seed", 1));

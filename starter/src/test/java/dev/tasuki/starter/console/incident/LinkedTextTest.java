@@ -16,14 +16,14 @@ final class LinkedTextTest {
       delimiter = '|',
       textBlock =
           """
-      See https://grafana.example/d/x?a=1&b=2#top.  | ben   | https://grafana.example/d/x?a=1&b=2#top
-      (http://a.example/x), <https://b.example>     | ben   | http://a.example/x https://b.example
-      詳細はhttps://a.example/xを参照                | ben   | https://a.example/x
-      https://a.example/"onclick=alert(1)           | ben   | https://a.example/
-      https://a.example/?from=2026-11-22T03:00:00Z  | ben   | https://a.example/?from=2026-11-22T03:00:00Z
-      javascript:alert(1) ftp://a.example http:///x | ben   | ''
-      A log says https://a.example                  | run:x | ''
-      """)
+          See https://grafana.example/d/x?a=1&b=2#top.  | ben   | https://grafana.example/d/x?a=1&b=2#top
+          (http://a.example/x), <https://b.example>     | ben   | http://a.example/x https://b.example
+          詳細はhttps://a.example/xを参照                | ben   | https://a.example/x
+          https://a.example/"onclick=alert(1)           | ben   | https://a.example/
+          https://a.example/?from=2026-11-22T03:00:00Z  | ben   | https://a.example/?from=2026-11-22T03:00:00Z
+          javascript:alert(1) ftp://a.example http:///x | ben   | ''
+          A log says https://a.example                  | run:x | ''
+          """)
   void onlyTheWebAddressesOfUsersAreLinksAndNothingIsLost(String text, String by, String links) {
     List<LinkedText> pieces = LinkedText.of(text, by, TOKYO);
     assertThat(

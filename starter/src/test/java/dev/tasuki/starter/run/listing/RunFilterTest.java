@@ -49,16 +49,15 @@ final class RunFilterTest {
 
   @Test
   void aNameThatWouldEndTheQuestionToTemporalIsRefused() {
-    assertThatThrownBy(
-            () ->
-                RunFilter.read(
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.of("x' OR 1=1"),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    NOON))
+    assertThatThrownBy(() ->
+            RunFilter.read(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of("x' OR 1=1"),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                NOON))
         .hasMessageContaining("is no name");
   }
 }

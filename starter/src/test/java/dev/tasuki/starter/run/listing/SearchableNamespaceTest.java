@@ -107,13 +107,11 @@ class SearchableNamespaceTest {
     RunbookException down =
         new RunbookException(
             RunbookError.TEMPORAL_UNREACHABLE, "down", Status.UNAVAILABLE.asRuntimeException());
-    assertThatThrownBy(
-            () ->
-                namespace.ask(
-                    found -> {
-                      named.add(found);
-                      throw down;
-                    }))
+    assertThatThrownBy(() ->
+            namespace.ask(found -> {
+              named.add(found);
+              throw down;
+            }))
         .isSameAs(down);
     assertThat(named).hasSize(1);
   }

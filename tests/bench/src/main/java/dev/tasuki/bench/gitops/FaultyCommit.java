@@ -196,9 +196,8 @@ public final class FaultyCommit {
             cluster
                 .editor()
                 .find(api)
-                .filter(
-                    now ->
-                        now.at("/metadata/generation").equals(now.at("/status/observedGeneration")))
+                .filter(now ->
+                    now.at("/metadata/generation").equals(now.at("/status/observedGeneration")))
                 .isPresent();
     if (!Await.until(Duration.ofMinutes(1), observed)) {
       throw new IllegalStateException("the Deployment of " + application + " got no ReplicaSet");

@@ -37,21 +37,21 @@ enum ManyApplications {
 
   static String deployment(String tag) {
     return """
-        apiVersion: apps/v1
-        kind: Deployment
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: api
+    spec:
+      selector:
+        matchLabels: { app: api }
+      template:
         metadata:
-          name: api
+          labels: { app: api }
         spec:
-          selector:
-            matchLabels: { app: api }
-          template:
-            metadata:
-              labels: { app: api }
-            spec:
-              containers:
-                - name: api
-                  image: registry.example/api:%s
-        """
+          containers:
+            - name: api
+              image: registry.example/api:%s
+    """
         .formatted(tag);
   }
 

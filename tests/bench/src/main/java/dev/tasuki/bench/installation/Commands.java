@@ -96,12 +96,11 @@ public final class Commands {
     row(() -> List.of("check", home.resolve("docs/examples/node-drain.yaml").toString()));
     row(() -> List.of("runs", server, user));
     row(() -> List.of("show", server, user, runs.ids().getLast()));
-    row(
-        () -> {
-          String run = runs.takeOldest();
-          String digest = runs.request(run).digest().replace("sha256:", "");
-          return List.of("approve", server, user, "--digest=" + digest, run);
-        });
+    row(() -> {
+      String run = runs.takeOldest();
+      String digest = runs.request(run).digest().replace("sha256:", "");
+      return List.of("approve", server, user, "--digest=" + digest, run);
+    });
   }
 
   /** The sides take turns in going first. */

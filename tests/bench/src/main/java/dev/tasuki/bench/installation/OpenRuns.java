@@ -81,11 +81,10 @@ final class OpenRuns implements AutoCloseable {
           folder.resolve("parked-measure.yaml"),
           RUNBOOK.replace("parked", "parked-measure") + LOCK + TEMPORARY);
     }
-    sandbox.configure(
-        yaml ->
-            yaml.replace("runbooks: []", "runbooks: [" + Json.write(folder.toString()) + "]")
-                    .replace("expires: 1h", "expires: 24h")
-                + "console: {}\n");
+    sandbox.configure(yaml ->
+        yaml.replace("runbooks: []", "runbooks: [" + Json.write(folder.toString()) + "]")
+                .replace("expires: 1h", "expires: 24h")
+            + "console: {}\n");
     this.temporal =
         WorkflowServiceStubs.newServiceStubs(
             WorkflowServiceStubsOptions.newBuilder().setTarget(sandbox.temporalAddress()).build());

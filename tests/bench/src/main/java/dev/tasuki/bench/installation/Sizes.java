@@ -88,16 +88,14 @@ public final class Sizes {
   private static String copied(String yaml, Pattern first, String name, int count) {
     return first
         .matcher(yaml)
-        .replaceFirst(
-            found ->
-                Matcher.quoteReplacement(
-                    IntStream.range(0, count)
-                        .mapToObj(
-                            i ->
-                                "  %s-%d%s"
-                                    .formatted(name, i, found.group(1))
-                                    .replace("123456789012", "%012d".formatted(i + 1)))
-                        .collect(Collectors.joining("", found.group(), ""))));
+        .replaceFirst(found ->
+            Matcher.quoteReplacement(
+                IntStream.range(0, count)
+                    .mapToObj(i ->
+                        "  %s-%d%s"
+                            .formatted(name, i, found.group(1))
+                            .replace("123456789012", "%012d".formatted(i + 1)))
+                    .collect(Collectors.joining("", found.group(), ""))));
   }
 
   /** Writes a year of journal, and gives the line of the configuration that goes on with it. */

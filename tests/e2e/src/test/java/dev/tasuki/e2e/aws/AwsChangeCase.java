@@ -81,26 +81,26 @@ record AwsChangeCase(
    */
   String runbook() {
     return """
-        runbook: %s
-        title: Make one change
-        category: cloud
-        owner: "@platform-sre"
-        target: account
-        lock: it
-        steps:
-          - id: change
-            gate: Change it?
-            action: aws.call
-            with: { service: %s, operation: %s, params: %s }
-            on-failure: %s
-            %s
-          - id: look
-            action: aws.call
-            with: { service: sts, operation: GetCallerIdentity }
-            until: result.account == target.id
-            within: 10m
-          - { id: stop, assert: steps.look.account == "", message: Undo it now., on-failure: hold }
-        """
+    runbook: %s
+    title: Make one change
+    category: cloud
+    owner: "@platform-sre"
+    target: account
+    lock: it
+    steps:
+      - id: change
+        gate: Change it?
+        action: aws.call
+        with: { service: %s, operation: %s, params: %s }
+        on-failure: %s
+        %s
+      - id: look
+        action: aws.call
+        with: { service: sts, operation: GetCallerIdentity }
+        until: result.account == target.id
+        within: 10m
+      - { id: stop, assert: steps.look.account == "", message: Undo it now., on-failure: hold }
+    """
         .formatted(
             runbookId(),
             service(),

@@ -15,11 +15,10 @@ final class AwsChangeCasesTest {
     List<String> undone =
         AwsServices.names().stream()
             .map(AwsServices::of)
-            .flatMap(
-                service ->
-                    service.reviewedNames().stream()
-                        .filter(name -> service.row(name).inverse() instanceof Inverse.ByAction)
-                        .map(name -> service.name() + ":" + name))
+            .flatMap(service ->
+                service.reviewedNames().stream()
+                    .filter(name -> service.row(name).inverse() instanceof Inverse.ByAction)
+                    .map(name -> service.name() + ":" + name))
             .toList();
     assertThat(
             AwsChangeCase.all().stream()

@@ -131,11 +131,10 @@ final class AwsRunsIT {
       List<InterruptedAwsRun> runs, Consumer<InterruptedAwsRun> step, SoftAssertions softly) {
     List<InterruptedAwsRun> passed = new ArrayList<>();
     for (InterruptedAwsRun run : runs) {
-      softly.check(
-          () -> {
-            step.accept(run);
-            passed.add(run);
-          });
+      softly.check(() -> {
+        step.accept(run);
+        passed.add(run);
+      });
     }
     return passed;
   }
@@ -191,10 +190,9 @@ final class AwsRunsIT {
             List.of("visible-family", "InvalidSignatureException"),
             "slack",
             List.of("visible-family"))
-        .forEach(
-            (place, texts) ->
-                assertThat(texts)
-                    .as("what is not secret is found in %s", place)
-                    .allMatch(places.getOrDefault(place, "")::contains));
+        .forEach((place, texts) ->
+            assertThat(texts)
+                .as("what is not secret is found in %s", place)
+                .allMatch(places.getOrDefault(place, "")::contains));
   }
 }

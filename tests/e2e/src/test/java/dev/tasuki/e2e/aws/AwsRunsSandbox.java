@@ -60,14 +60,13 @@ record AwsRunsSandbox(Sandbox sandbox, FakeAws aws) implements AutoCloseable {
       Files.setPosixFilePermissions(
           Files.writeString(world.secret("external-id"), "external-" + UUID.randomUUID()),
           PosixFilePermissions.fromString("rw-------"));
-      sandbox.configure(
-          yaml ->
-              yaml.replace("runbooks: []", "runbooks: [" + Json.write(library.toString()) + "]")
-                  .replace(
-                      "accounts:\n",
-                      accounts.stream()
-                          .map(world::account)
-                          .collect(Collectors.joining("", "accounts:\n", ""))));
+      sandbox.configure(yaml ->
+          yaml.replace("runbooks: []", "runbooks: [" + Json.write(library.toString()) + "]")
+              .replace(
+                  "accounts:\n",
+                  accounts.stream()
+                      .map(world::account)
+                      .collect(Collectors.joining("", "accounts:\n", ""))));
       sandbox.startAsProcess(Application.WORKER);
       sandbox.startStarter();
       return world;
@@ -79,18 +78,18 @@ record AwsRunsSandbox(Sandbox sandbox, FakeAws aws) implements AutoCloseable {
 
   private String account(String id) {
     return """
-          a%1$s:
-            environment: production
-            id: "%1$s"
-            owner: "%2$s"
-            regions: [%3$s]
-            endpoint: "%4$s"
-            access-key-id: "file:%5$s"
-            secret-access-key: "file:%6$s"
-            read: { role: "arn:aws:iam::%1$s:role/reads" }
-            change: { role: "arn:aws:iam::%1$s:role/changes", external-id: "file:%7$s" }
-            secrets: ["secret:aws-secretsmanager/orders"]
-        """
+      a%1$s:
+        environment: production
+        id: "%1$s"
+        owner: "%2$s"
+        regions: [%3$s]
+        endpoint: "%4$s"
+        access-key-id: "file:%5$s"
+        secret-access-key: "file:%6$s"
+        read: { role: "arn:aws:iam::%1$s:role/reads" }
+        change: { role: "arn:aws:iam::%1$s:role/changes", external-id: "file:%7$s" }
+        secrets: ["secret:aws-secretsmanager/orders"]
+    """
         .formatted(
             id,
             DemoPerson.ON_CALL,
@@ -161,10 +160,8 @@ record AwsRunsSandbox(Sandbox sandbox, FakeAws aws) implements AutoCloseable {
                 "follows " + way,
                 view ->
                     view.open().held().stream()
-                        .noneMatch(
-                            now ->
-                                now.path().equals(held.path())
-                                    && now.revision() == held.revision()));
+                        .noneMatch(now ->
+                            now.path().equals(held.path()) && now.revision() == held.revision()));
   }
 
   @Override

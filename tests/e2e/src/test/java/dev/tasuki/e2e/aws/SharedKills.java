@@ -83,9 +83,8 @@ final class SharedKills {
             .takeWhile(_ -> arrived().isEmpty())
             .forEach(request -> request.run().answerIfAsked(request.step()));
         assertThat(idle)
-            .as(
-                () ->
-                    "never sent: " + awaited.stream().map(request -> request.run().view()).toList())
+            .as(() ->
+                "never sent: " + awaited.stream().map(request -> request.run().view()).toList())
             .isLessThan(PATIENCE_SECONDS);
       }
     }

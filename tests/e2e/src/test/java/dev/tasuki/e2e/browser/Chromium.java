@@ -82,9 +82,8 @@ public final class Chromium implements AutoCloseable {
     }
     String path = System.getenv().getOrDefault("PATH", "");
     return NAMES.stream()
-        .flatMap(
-            name ->
-                Arrays.stream(path.split(File.pathSeparator)).map(folder -> Path.of(folder, name)))
+        .flatMap(name ->
+            Arrays.stream(path.split(File.pathSeparator)).map(folder -> Path.of(folder, name)))
         .filter(Files::isExecutable)
         .findFirst();
   }

@@ -57,7 +57,8 @@ public record Device(Page page) {
               it.scrollIntoView({ block: 'center' });
               const box = it.getBoundingClientRect();
               return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-            })(%s)"""
+            })(%s)\
+            """
                 .formatted(element(selector)));
     for (String type : List.of("mousePressed", "mouseReleased")) {
       page.call(

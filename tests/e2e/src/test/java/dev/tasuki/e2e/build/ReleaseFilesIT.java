@@ -70,9 +70,9 @@ final class ReleaseFilesIT {
         Files.writeString(
             folder.resolve("bom.json"),
             """
-        {"components": [{"group": "org.example", "name": "driver", "version": "1", "purl": "pkg:maven/org.example/driver@1",
-                         "licenses": [{"license": {"id": "%s"}}]}]}
-        """
+            {"components": [{"group": "org.example", "name": "driver", "version": "1", "purl": "pkg:maven/org.example/driver@1",
+                             "licenses": [{"license": {"id": "%s"}}]}]}
+            """
                 .formatted(licence));
     Path classPath = Files.writeString(folder.resolve("classpath"), jar.toString());
 

@@ -39,17 +39,16 @@ final class VersionsTest {
     SortedMap<String, String> others = new TreeMap<>();
     SortedMap<String, String> seen = new TreeMap<>();
     for (MatchResult jar : jars()) {
-      named.forEach(
-          (group, ofGroup) -> {
-            String wanted = named.getOrDefault(group + ":" + jar.group(2), ofGroup);
-            if (jar.group(1).endsWith("/" + group.replace('.', '/'))
-                && !RELEASED_APART.contains(jar.group(2))) {
-              seen.put(group, wanted);
-              if (!wanted.equals(jar.group(3))) {
-                others.put(group + ":" + jar.group(2), jar.group(3) + " instead of " + wanted);
-              }
-            }
-          });
+      named.forEach((group, ofGroup) -> {
+        String wanted = named.getOrDefault(group + ":" + jar.group(2), ofGroup);
+        if (jar.group(1).endsWith("/" + group.replace('.', '/'))
+            && !RELEASED_APART.contains(jar.group(2))) {
+          seen.put(group, wanted);
+          if (!wanted.equals(jar.group(3))) {
+            others.put(group + ":" + jar.group(2), jar.group(3) + " instead of " + wanted);
+          }
+        }
+      });
     }
 
     assertThat(others).isEmpty();

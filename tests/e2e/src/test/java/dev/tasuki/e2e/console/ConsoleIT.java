@@ -275,11 +275,10 @@ final class ConsoleIT {
     Runnable check =
         () ->
             assertThat(lists)
-                .allSatisfy(
-                    list ->
-                        assertThat(jiro.get(list).html())
-                            .contains("jiro")
-                            .doesNotContain("Leaked", id, hash));
+                .allSatisfy(list ->
+                    assertThat(jiro.get(list).html())
+                        .contains("jiro")
+                        .doesNotContain("Leaked", id, hash));
     check.run();
     hanako.submit(hanako.get(runPath(run)).form("resume"));
     hanako.submit(page.form("abort").with("changes", "undo", "reason", "Leaked key"));
@@ -299,9 +298,8 @@ final class ConsoleIT {
         .allSatisfy(address -> assertThat(jiro.get(address).status()).as(address).isEqualTo(404));
     Form own = jiro.get(STATUS).form("/sign-out").with("do", "fact", "text", "hello");
     assertThat(List.of(incident, incident + "/evidence", runPath(run) + "/evidence"))
-        .allSatisfy(
-            address ->
-                assertThat(jiro.post(address, own.encoded()).status()).as(address).isEqualTo(404));
+        .allSatisfy(address ->
+            assertThat(jiro.post(address, own.encoded()).status()).as(address).isEqualTo(404));
     assertThat(hanako.post(page.form("/evidence")).html()).startsWith("PK");
   }
 
@@ -495,11 +493,10 @@ final class ConsoleIT {
 
     assertThat(runbooks)
         .hasSizeGreaterThan(50)
-        .allSatisfy(
-            address ->
-                assertThat(inBothLanguages(hanako, address))
-                    .contains("class=\"flow\"")
-                    .doesNotContain("${"));
+        .allSatisfy(address ->
+            assertThat(inBothLanguages(hanako, address))
+                .contains("class=\"flow\"")
+                .doesNotContain("${"));
     for (String page :
         List.of("", "?for=others", "/incidents", "/alerts", "/history", "/status", "/sign-in")) {
       inBothLanguages(hanako, "/console" + page);

@@ -67,11 +67,10 @@ final class ConsolePicturesIT {
       device.open(console.sandbox().starterUrl());
       pictures(device, "sign-in");
       console.signIn(device, DemoPerson.HANAKO);
-      pages.forEach(
-          (name, address) -> {
-            device.open(console.sandbox().starterUrl() + address);
-            pictures(device, name);
-          });
+      pages.forEach((name, address) -> {
+        device.open(console.sandbox().starterUrl() + address);
+        pictures(device, name);
+      });
       device.click("[name='value.node']");
       device.type("ip-10-0-3-17.ap-northeast-1.compute.internal");
       device.click("[value=execute]");
@@ -162,10 +161,9 @@ final class ConsolePicturesIT {
                     .toString(),
             "cause", in("Logs filled the disk of a node.", "ログでノードのディスクが満杯になった。"),
             "scope", in("About 12% of searches timed out.", "検索の約 12% がタイムアウトした。"))
-        .forEach(
-            (field, text) ->
-                commander.submit(
-                    commander.get(incident + "/report").form("field", field).with("text", text)));
+        .forEach((field, text) ->
+            commander.submit(
+                commander.get(incident + "/report").form("field", field).with("text", text)));
     commander.submit(commander.get(incident).form("close"));
   }
 

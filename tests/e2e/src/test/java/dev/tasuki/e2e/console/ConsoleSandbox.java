@@ -79,11 +79,10 @@ record ConsoleSandbox(Sandbox sandbox) implements AutoCloseable {
     try {
       String own = "runbooks: [" + Json.write(runbooks.toString()) + "]";
       String shipped = wholeLibrary ? "" : "shipped: [node-replace]\n";
-      sandbox.configure(
-          yaml ->
-              yaml.replace("runbooks: []", own).replace("\n  groups:\n", ON_CALL + "  groups:\n")
-                  + MORE
-                  + shipped);
+      sandbox.configure(yaml ->
+          yaml.replace("runbooks: []", own).replace("\n  groups:\n", ON_CALL + "  groups:\n")
+              + MORE
+              + shipped);
       sandbox.startApplications();
       return new ConsoleSandbox(sandbox);
     } catch (IOException | RuntimeException e) {
@@ -112,7 +111,8 @@ record ConsoleSandbox(Sandbox sandbox) implements AutoCloseable {
         "is ready to sign in",
         """
         document.querySelector('script')?.dataset.zone === Intl.DateTimeFormat().resolvedOptions().timeZone
-          && document.readyState === 'complete' && document.activeElement?.autofocus""");
+          && document.readyState === 'complete' && document.activeElement?.autofocus\
+        """);
   }
 
   /** Sends the alert of a node as Alertmanager does; the id of its run. */

@@ -74,14 +74,10 @@ public final class FirstPage {
               return row(seen.getLast(), object).contains(words);
             });
     assertThat(found)
-        .withFailMessage(
-            () ->
-                "no row of %s has %s: %s %s"
-                    .formatted(
-                        object,
-                        words,
-                        seen.getLast().text(),
-                        visitor.get("/console/alerts").text()))
+        .withFailMessage(() ->
+            "no row of %s has %s: %s %s"
+                .formatted(
+                    object, words, seen.getLast().text(), visitor.get("/console/alerts").text()))
         .isTrue();
     return seen.getLast();
   }

@@ -28,11 +28,12 @@ public final class RecoveryPage {
       assertThat(
               phone.holds(
                   """
-          (chart => {
-            const mark = chart.querySelector('path.good').getBBox().x;
-            const line = [...chart.querySelector('polyline').points];
-            return line.at(-1).x > mark && line.at(-1).y > line.findLast(it => it.x <= mark).y;
-          })(document.querySelector('#finding figure svg'))"""))
+                  (chart => {
+                    const mark = chart.querySelector('path.good').getBBox().x;
+                    const line = [...chart.querySelector('polyline').points];
+                    return line.at(-1).x > mark && line.at(-1).y > line.findLast(it => it.x <= mark).y;
+                  })(document.querySelector('#finding figure svg'))\
+                  """))
           .as(phone.page().text())
           .isTrue();
       assertThat(phone.scrollsSideways()).isFalse();

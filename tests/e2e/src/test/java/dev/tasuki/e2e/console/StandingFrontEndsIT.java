@@ -99,21 +99,20 @@ final class StandingFrontEndsIT {
         runbooks.resolve("nightly.yaml"), NIGHTLY.replace("HOUR", Integer.toString(distantHour)));
     sandbox = TestingTasuki.prepare(folder.resolve("sandbox"));
     String history = HistoryLines.of(sandbox, Instant.EPOCH, false, "history-1");
-    sandbox.configure(
-        yaml ->
-            yaml.replace("runbooks: []", "runbooks: [" + Json.write(runbooks.toString()) + "]")
-                    .replace("\nkeys:\n", "\nkeys:\n" + history)
-                    .replace("\n  members:\n", "\n  members:\n    mei: { " + tokens(MEI) + " }\n")
-                    .replace("[hanako, taro]", "[hanako, taro, mei]")
-                    .replaceFirst("(?m)^shipped: .*", "shipped: [pod-crashloop-recover]")
-                    .replace("number: 1", "number: 2")
-                    .replace(
-                        "  may:\n",
-                        "  may:\n    - { verbs: [execute], who: [\"schedule:nightly\"] }\n    - { verbs: [reload], who: [taro] }\n")
-                    .replace(
-                        "\npolicy:\n",
-                        "\npolicy:\n  standing: [{ runbooks: [announce, nightly, pod-crashloop-recover], targets: [prod-a] }]\n")
-                + MORE);
+    sandbox.configure(yaml ->
+        yaml.replace("runbooks: []", "runbooks: [" + Json.write(runbooks.toString()) + "]")
+                .replace("\nkeys:\n", "\nkeys:\n" + history)
+                .replace("\n  members:\n", "\n  members:\n    mei: { " + tokens(MEI) + " }\n")
+                .replace("[hanako, taro]", "[hanako, taro, mei]")
+                .replaceFirst("(?m)^shipped: .*", "shipped: [pod-crashloop-recover]")
+                .replace("number: 1", "number: 2")
+                .replace(
+                    "  may:\n",
+                    "  may:\n    - { verbs: [execute], who: [\"schedule:nightly\"] }\n    - { verbs: [reload], who: [taro] }\n")
+                .replace(
+                    "\npolicy:\n",
+                    "\npolicy:\n  standing: [{ runbooks: [announce, nightly, pod-crashloop-recover], targets: [prod-a] }]\n")
+            + MORE);
     sandbox.slack().fake().waitLonger();
     sandbox.startApplications();
   }

@@ -59,28 +59,23 @@ public final class Visitor {
     List<Form> forms() {
       return FORM.matcher(html())
           .results()
-          .map(
-              form -> {
-                Map<String, String> fields = new TreeMap<>();
-                HIDDEN
-                    .matcher(form.group())
-                    .results()
-                    .forEach(
-                        it ->
-                            fields.put(
-                                it.group(1), it.group(2) == null ? "" : unescaped(it.group(2))));
-                return new Form(unescaped(form.group(1)), fields);
-              })
+          .map(form -> {
+            Map<String, String> fields = new TreeMap<>();
+            HIDDEN
+                .matcher(form.group())
+                .results()
+                .forEach(it ->
+                    fields.put(it.group(1), it.group(2) == null ? "" : unescaped(it.group(2))));
+            return new Form(unescaped(form.group(1)), fields);
+          })
           .toList();
     }
 
     /** The first form with this address, or with all of these values in hidden fields. */
     Form form(String... marks) {
       return forms().stream()
-          .filter(
-              it ->
-                  it.action().endsWith(marks[0])
-                      || it.fields().values().containsAll(List.of(marks)))
+          .filter(it ->
+              it.action().endsWith(marks[0]) || it.fields().values().containsAll(List.of(marks)))
           .findFirst()
           .orElseThrow(() -> new AssertionError("no form " + List.of(marks) + " in: " + text()));
     }

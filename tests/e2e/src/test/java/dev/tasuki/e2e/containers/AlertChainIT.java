@@ -119,21 +119,21 @@ final class AlertChainIT {
     JsonNode rules =
         given.isEmpty() ? yaml(QUICK_RULE) : yaml(Files.readString(Path.of(given))).path("spec");
     return """
-        global: { scrape_interval: 10s, evaluation_interval: 10s }
-        rule_files: ["%s"]
-        alerting: { alertmanagers: [static_configs: [targets: ["127.0.0.1:%d"]]] }
-        scrape_configs:
-          - job_name: kube-state-metrics
-            honor_labels: true
-            static_configs:
-              - targets: ["127.0.0.1:%d"]
-                labels:
-                  namespace: monitoring
-                  service: stack-kube-state-metrics
-                  pod: stack-kube-state-metrics-6d9c7b8f5-x2x7k
-                  container: kube-state-metrics
-                  endpoint: http
-        """
+    global: { scrape_interval: 10s, evaluation_interval: 10s }
+    rule_files: ["%s"]
+    alerting: { alertmanagers: [static_configs: [targets: ["127.0.0.1:%d"]]] }
+    scrape_configs:
+      - job_name: kube-state-metrics
+        honor_labels: true
+        static_configs:
+          - targets: ["127.0.0.1:%d"]
+            labels:
+              namespace: monitoring
+              service: stack-kube-state-metrics
+              pod: stack-kube-state-metrics-6d9c7b8f5-x2x7k
+              container: kube-state-metrics
+              endpoint: http
+    """
         .formatted(
             Files.writeString(folder.resolve("rules.yml"), rules.toString()),
             alertmanager,

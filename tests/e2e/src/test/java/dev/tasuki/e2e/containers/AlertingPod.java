@@ -14,10 +14,9 @@ final class AlertingPod {
       throws IOException {
     List<String> targets =
         namespaces.stream()
-            .map(
-                name ->
-                    "{ targets: ['api.%1$s.svc.cluster.local:8080'], labels: { namespace: %1$s, %2$s: api } }"
-                        .formatted(name, label))
+            .map(name ->
+                "{ targets: ['api.%1$s.svc.cluster.local:8080'], labels: { namespace: %1$s, %2$s: api } }"
+                    .formatted(name, label))
             .toList();
     Path alertmanager = NeedsContainers.TOOLS.fetchAlertmanager().toRealPath();
     kubectl.apply(

@@ -146,19 +146,19 @@ final class ContainerClusterIT {
 
   private static String pod(String name, String node, String image, String script) {
     return """
-        apiVersion: v1
-        kind: Pod
-        metadata: { name: %1$s, labels: { app: %1$s } }
-        spec:
-          nodeName: %2$s
-          restartPolicy: Never
-          containers:
-            - name: main
-              image: 127.0.0.1:5000/%3$s
-              command: [sh, -c, "%4$s"]
-              resources: { requests: { memory: "0" }, limits: { memory: 32Mi } }
-        ---
-        """
+    apiVersion: v1
+    kind: Pod
+    metadata: { name: %1$s, labels: { app: %1$s } }
+    spec:
+      nodeName: %2$s
+      restartPolicy: Never
+      containers:
+        - name: main
+          image: 127.0.0.1:5000/%3$s
+          command: [sh, -c, "%4$s"]
+          resources: { requests: { memory: "0" }, limits: { memory: 32Mi } }
+    ---
+    """
         .formatted(name, node, image, script);
   }
 

@@ -136,23 +136,22 @@ final class DatabaseLockIT {
         "secret:file/"
             + Files.writeString(Files.createTempFile(folder, "login", ""), "shop:trusted");
     tasuki.sandbox().aws().play(Situation.defaults("/aws").toPrettyString());
-    tasuki.adjust(
-        settings -> {
-          settings
-              .withObject("/databases/orders")
-              .put("engine", "postgres")
-              .put("host", "127.0.0.1")
-              .put("port", port)
-              .put("database", "postgres")
-              .put("tls", "none")
-              .put("login", login)
-              .put("change-login", login)
-              .put("cluster", "prod-a")
-              .putArray("namespaces")
-              .add(SHOP);
-          settings.withObject("/runbook-settings/db-sessions-end/parameters").put("steady", "20s");
-          return settings;
-        });
+    tasuki.adjust(settings -> {
+      settings
+          .withObject("/databases/orders")
+          .put("engine", "postgres")
+          .put("host", "127.0.0.1")
+          .put("port", port)
+          .put("database", "postgres")
+          .put("tls", "none")
+          .put("login", login)
+          .put("change-login", login)
+          .put("cluster", "prod-a")
+          .putArray("namespaces")
+          .add(SHOP);
+      settings.withObject("/runbook-settings/db-sessions-end/parameters").put("steady", "20s");
+      return settings;
+    });
     tasuki.startApplications();
   }
 

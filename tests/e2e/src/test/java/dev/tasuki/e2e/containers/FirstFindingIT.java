@@ -95,18 +95,15 @@ final class FirstFindingIT {
     cluster = NeedsContainers.cluster(folder);
     kubectl = cluster.kubectl();
     List<String> namespaces = List.of("shop", "books");
-    namespaces.forEach(
-        name ->
-            kubectl.apply(
-                name,
-                API.formatted("v1", "mkdir /w; echo ok 1 >/w/metrics; httpd -f -p 8080 -h /w")));
+    namespaces.forEach(name ->
+        kubectl.apply(
+            name, API.formatted("v1", "mkdir /w; echo ok 1 >/w/metrics; httpd -f -p 8080 -h /w")));
     release = InstallShell.unpack(folder);
     namespaces.forEach(name -> kubectl.awaitCondition(name, "deployment/api", "Available"));
-    namespaces.forEach(
-        name ->
-            kubectl.apply(
-                name,
-                API.formatted("v2", "echo 'panic: the setting TAX_RATE is missing' >&2; exit 2")));
+    namespaces.forEach(name ->
+        kubectl.apply(
+            name,
+            API.formatted("v2", "echo 'panic: the setting TAX_RATE is missing' >&2; exit 2")));
     AlertingPod.start(
         kubectl,
         namespaces,
@@ -259,20 +256,15 @@ final class FirstFindingIT {
   private static List<String> changesBy(String account) throws IOException {
     return Files.readAllLines(folder.resolve("cluster/logs/audit.log")).stream()
         .map(line -> Json.read(line, JsonNode.class))
-        .filter(
-            event ->
-                event
-                    .at("/user/username")
-                    .asText()
-                    .equals("system:serviceaccount:tasuki:" + account))
+        .filter(event ->
+            event.at("/user/username").asText().equals("system:serviceaccount:tasuki:" + account))
         .filter(event -> !event.at("/objectRef/resource").asText().startsWith("selfsubject"))
-        .map(
-            event ->
-                "%s %s/%s"
-                    .formatted(
-                        event.path("verb").asText(),
-                        event.at("/objectRef/namespace").asText(),
-                        event.at("/objectRef/resource").asText()))
+        .map(event ->
+            "%s %s/%s"
+                .formatted(
+                    event.path("verb").asText(),
+                    event.at("/objectRef/namespace").asText(),
+                    event.at("/objectRef/resource").asText()))
         .toList();
   }
 

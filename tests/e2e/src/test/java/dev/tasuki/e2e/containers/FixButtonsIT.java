@@ -86,7 +86,8 @@ final class FixButtonsIT {
   private static final String TARGET_DOWN =
       """
       { alert: TargetDown, labels: { severity: warning }, \
-      expr: '100 * count(up{namespace=~"maps|mail"} == 0) by (job, namespace, service) / count(up) by (job, namespace, service) > 10' }""";
+      expr: '100 * count(up{namespace=~"maps|mail"} == 0) by (job, namespace, service) / count(up) by (job, namespace, service) > 10' }\
+      """;
   private static final String CONTAINER = "/spec/template/spec/containers/0";
   private static final List<Fault> FAULTS =
       List.of(
@@ -142,8 +143,9 @@ final class FixButtonsIT {
                     .asText()
                     .equals(reason));
     return """
-      { alert: KubePodCrashLooping, expr: 'max by (namespace) (up{namespace="%s"}) == 0', \
-      labels: { severity: warning, job: kube-state-metrics, pod: %s, container: api, reason: CrashLoopBackOff } }"""
+    { alert: KubePodCrashLooping, expr: 'max by (namespace) (up{namespace="%s"}) == 0', \
+    labels: { severity: warning, job: kube-state-metrics, pod: %s, container: api, reason: CrashLoopBackOff } }\
+    """
         .formatted(namespace, pods.at("/items/0/metadata/name").asText());
   }
 
@@ -220,11 +222,10 @@ final class FixButtonsIT {
             });
     RunText text = new RunText(new RunText.Style(Locale.ENGLISH, false, ZoneOffset.UTC));
     assertThat(runs.stream().allMatch(wanted))
-        .withFailMessage(
-            () ->
-                runs.stream()
-                    .map(run -> text.render(run, Instant.now()))
-                    .collect(Collectors.joining("\n")))
+        .withFailMessage(() ->
+            runs.stream()
+                .map(run -> text.render(run, Instant.now()))
+                .collect(Collectors.joining("\n")))
         .isTrue();
     runs.forEach(run -> System.out.println(text.brief(run)));
   }

@@ -160,16 +160,14 @@ final class MeteredService {
 
   private synchronized String metrics() {
     StringBuilder text = new StringBuilder();
-    counts.forEach(
-        (status, buckets) -> {
-          String labels = LABELS + ",http_response_status_code=\"" + status + "\"";
-          for (int i = 0; i < BUCKETS.length; i++) {
-            String bound = Double.toString(BUCKETS[i]).replace("Infinity", "+Inf");
-            text.append(
-                METRIC + "_bucket{" + labels + ",le=\"" + bound + "\"} " + buckets[i] + "\n");
-          }
-          text.append(METRIC + "_count{" + labels + "} " + buckets[BUCKETS.length - 1] + "\n");
-        });
+    counts.forEach((status, buckets) -> {
+      String labels = LABELS + ",http_response_status_code=\"" + status + "\"";
+      for (int i = 0; i < BUCKETS.length; i++) {
+        String bound = Double.toString(BUCKETS[i]).replace("Infinity", "+Inf");
+        text.append(METRIC + "_bucket{" + labels + ",le=\"" + bound + "\"} " + buckets[i] + "\n");
+      }
+      text.append(METRIC + "_count{" + labels + "} " + buckets[BUCKETS.length - 1] + "\n");
+    });
     return text.toString();
   }
 

@@ -43,12 +43,10 @@ record MeteredShops(ContainerCluster cluster) {
             .get("", "nodes")
             .path("items")
             .valueStream()
-            .map(
-                node ->
-                    Map.of(
-                        "targets",
-                            List.of(node.at("/status/addresses/0/address").asText() + ":10250"),
-                        "labels", Map.of("node", node.at("/metadata/name").asText())))
+            .map(node ->
+                Map.of(
+                    "targets", List.of(node.at("/status/addresses/0/address").asText() + ":10250"),
+                    "labels", Map.of("node", node.at("/metadata/name").asText())))
             .toList();
     List<String> pods = shops.stream().map("scraped.%s.svc.cluster.local"::formatted).toList();
     kubectl()

@@ -150,15 +150,14 @@ final class RealMetricsIT {
 
   private static void startTasuki(String prometheus) throws IOException {
     tasuki.sandbox().aws().play(Situation.defaults("/aws").toPrettyString());
-    tasuki.adjust(
-        settings -> {
-          settings.withObject("/console").put("enabled", true);
-          settings.withObject("/systems/metrics").put("kind", "prometheus").put("url", prometheus);
-          ObjectNode runbook = settings.withObject("/runbook-settings/workload-diagnose");
-          runbook.withObject("/parameters").put("steady", "30s");
-          runbook.withObject("/triggers").put("start", "execute");
-          return settings;
-        });
+    tasuki.adjust(settings -> {
+      settings.withObject("/console").put("enabled", true);
+      settings.withObject("/systems/metrics").put("kind", "prometheus").put("url", prometheus);
+      ObjectNode runbook = settings.withObject("/runbook-settings/workload-diagnose");
+      runbook.withObject("/parameters").put("steady", "30s");
+      runbook.withObject("/triggers").put("start", "execute");
+      return settings;
+    });
     tasuki.startApplications();
   }
 
@@ -295,14 +294,13 @@ final class RealMetricsIT {
     Supplier<List<String>> started =
         () ->
             delivery.runs().stream()
-                .filter(
-                    id ->
-                        tasuki
-                            .sandbox()
-                            .api()
-                            .get("/api/v1/runs/" + id, tasuki.sandbox().person("hanako"))
-                            .body()
-                            .contains("namespace " + shop.name()))
+                .filter(id ->
+                    tasuki
+                        .sandbox()
+                        .api()
+                        .get("/api/v1/runs/" + id, tasuki.sandbox().person("hanako"))
+                        .body()
+                        .contains("namespace " + shop.name()))
                 .toList();
     var _ = Await.until(PATIENCE, () -> !started.get().isEmpty());
     List<String> runs = started.get();
@@ -320,9 +318,8 @@ final class RealMetricsIT {
             () -> {
               Optional<RunView> seen = responders.look(runs.getFirst()).map(RunPage::view);
               seen.ifPresent(last::set);
-              seen.ifPresent(
-                  run ->
-                      run.open().approvals().forEach(gate -> responders.approve(run.id(), gate)));
+              seen.ifPresent(run ->
+                  run.open().approvals().forEach(gate -> responders.approve(run.id(), gate)));
               return seen.filter(run -> run.state().ended() || !run.open().held().isEmpty())
                   .isPresent();
             });
@@ -375,13 +372,12 @@ final class RealMetricsIT {
     return json(said)
         .path("causes")
         .valueStream()
-        .map(
-            cause ->
-                String.join(
-                    " ",
-                    cause.path("kind").asText(),
-                    cause.path("object").asText(),
-                    cause.at("/fix/action").asText()))
+        .map(cause ->
+            String.join(
+                " ",
+                cause.path("kind").asText(),
+                cause.path("object").asText(),
+                cause.at("/fix/action").asText()))
         .toList();
   }
 

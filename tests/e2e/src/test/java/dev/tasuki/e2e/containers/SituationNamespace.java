@@ -190,10 +190,9 @@ final class SituationNamespace implements AutoCloseable {
     return object
         .at("/status/conditions")
         .valueStream()
-        .anyMatch(
-            one ->
-                one.path("type").asText().equals("Ready")
-                    && one.path("status").asText().equals("True"));
+        .anyMatch(one ->
+            one.path("type").asText().equals("Ready")
+                && one.path("status").asText().equals("True"));
   }
 
   private List<JsonNode> podsOf(String app) {

@@ -65,12 +65,11 @@ final class SituationsIT {
         .run("delete", "namespace", "shop", "--wait=false");
     tasuki.sandbox().aws().play(Situation.defaults("/aws").toPrettyString());
     script = new ScriptInAJob(tasuki.sandbox());
-    tasuki.adjust(
-        settings -> {
-          script.declareIn(settings);
-          FixButton.declareIn(settings);
-          return settings;
-        });
+    tasuki.adjust(settings -> {
+      script.declareIn(settings);
+      FixButton.declareIn(settings);
+      return settings;
+    });
     script.prepare();
     tasuki.startApplications();
     chosen().stream()

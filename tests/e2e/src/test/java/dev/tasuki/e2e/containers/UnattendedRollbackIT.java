@@ -49,17 +49,16 @@ final class UnattendedRollbackIT {
       Sandbox sandbox = tasuki.sandbox();
       sandbox.aws().play(Situation.defaults("/aws").toPrettyString());
       ObjectNode keys = yaml(HistoryLines.of(sandbox, Instant.EPOCH, true, "history-1"));
-      tasuki.adjust(
-          settings -> {
-            settings.withObject("/keys").setAll(keys);
-            settings
-                .withObject("/policy")
-                .setAll(yaml("standing: [{ runbooks: [" + RUNBOOK + "], targets: [prod-a] }]"));
-            settings
-                .withObject("/runbook-settings/" + RUNBOOK)
-                .setAll(yaml("{ triggers: { start: execute }, parameters: { steady: 5s } }"));
-            return settings;
-          });
+      tasuki.adjust(settings -> {
+        settings.withObject("/keys").setAll(keys);
+        settings
+            .withObject("/policy")
+            .setAll(yaml("standing: [{ runbooks: [" + RUNBOOK + "], targets: [prod-a] }]"));
+        settings
+            .withObject("/runbook-settings/" + RUNBOOK)
+            .setAll(yaml("{ triggers: { start: execute }, parameters: { steady: 5s } }"));
+        return settings;
+      });
       tasuki.startApplications();
       StandingApi standing = new StandingApi(sandbox);
       String id =
@@ -100,14 +99,13 @@ final class UnattendedRollbackIT {
         assertThat(standing.whyAsked(crash(second, "books", alertmanager, standing)))
             .contains("limit of 1 run");
         assertThat(List.of("maps", "cart", "books"))
-            .map(
-                it ->
-                    ContainerCluster.of(sandbox.kubernetes())
-                        .kubectl()
-                        .get(it, "deployment/api")
-                        .requiredAt("/spec/template/spec/containers/0/args")
-                        .toString()
-                        .contains("exit 1"))
+            .map(it ->
+                ContainerCluster.of(sandbox.kubernetes())
+                    .kubectl()
+                    .get(it, "deployment/api")
+                    .requiredAt("/spec/template/spec/containers/0/args")
+                    .toString()
+                    .contains("exit 1"))
             .containsExactly(true, false, true);
         assertThat(standing.show(id).state()).isEqualTo(StandingJudge.State.ACTIVE);
       }

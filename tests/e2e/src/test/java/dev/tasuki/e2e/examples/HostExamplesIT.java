@@ -195,9 +195,9 @@ final class HostExamplesIT {
             .call(
                 "ec2:RunInstances",
                 """
-        {"ImageId": "ami-12c6146b", "MinCount": 1, "MaxCount": 1,
-         "TagSpecifications": [{"ResourceType": "instance", "Tags": [{"Key": "Role", "Value": "batch"}]}]}
-        """)
+                {"ImageId": "ami-12c6146b", "MinCount": 1, "MaxCount": 1,
+                 "TagSpecifications": [{"ResourceType": "instance", "Tags": [{"Key": "Role", "Value": "batch"}]}]}
+                """)
             .requiredAt("/Instances/0/InstanceId")
             .asText();
 

@@ -89,24 +89,24 @@ final class TeamInstallation implements AutoCloseable {
 
   private String commonSettings() {
     return """
-      temporal: { address: "%s" }
-      starter: { port: %d, management-port: %d }
-      worker: { management-port: %d }
-      console: { enabled: true }
-      shipped: []
-      runbooks: [runbooks]
-      people:
-        members:
-          aiko: {}
-          ben: {}
-        groups: { "@sre": [aiko, ben] }
-      policy:
-        gates: [{ approvers: ["@sre"] }]
-        may: [{ verbs: [execute], who: ["@sre"] }]
-      evidence: { folder: data/evidence }
-      journal:
-        folder: data/journal
-      """
+    temporal: { address: "%s" }
+    starter: { port: %d, management-port: %d }
+    worker: { management-port: %d }
+    console: { enabled: true }
+    shipped: []
+    runbooks: [runbooks]
+    people:
+      members:
+        aiko: {}
+        ben: {}
+      groups: { "@sre": [aiko, ben] }
+    policy:
+      gates: [{ approvers: ["@sre"] }]
+      may: [{ verbs: [execute], who: ["@sre"] }]
+    evidence: { folder: data/evidence }
+    journal:
+      folder: data/journal
+    """
         .formatted(temporalAddress(), port, starterHealth, workerHealth);
   }
 

@@ -49,10 +49,10 @@ final class WorkflowCase implements ExtensionCase {
     team.configure(python.renamed("workflows.yml").replace("workflows:\n", ""));
     team.configure(
         """
-      api:
-        clients:
-          invoicing: { tokens: [{ hash: "%s", expires: %s }], runbooks: [invoicing-queue-drain], targets: [], modes: [execute] }
-      """
+        api:
+          clients:
+            invoicing: { tokens: [{ hash: "%s", expires: %s }], runbooks: [invoicing-queue-drain], targets: [], modes: [execute] }
+        """
             .formatted(Json.digestOfText(TOKEN), LocalDate.now(ZoneOffset.UTC).plusDays(2)));
 
     Path project = team.released("examples/workflow/java");

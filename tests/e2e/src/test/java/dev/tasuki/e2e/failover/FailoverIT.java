@@ -345,10 +345,9 @@ final class FailoverIT {
     String reason = reachesWitness ? "the other side has taken over" : "the witness at";
     assertThat(old.log().substring(logged)).contains(reason);
     if (!reachesWitness) {
-      runs.forEach(
-          run ->
-              assertThat(old.type("ben", Responder.approval(old.view(run).orElseThrow())).code())
-                  .isZero());
+      runs.forEach(run ->
+          assertThat(old.type("ben", Responder.approval(old.view(run).orElseThrow())).code())
+              .isZero());
       for (String run : runs) {
         await(
             () -> old.type("ben", "show " + run).text(),

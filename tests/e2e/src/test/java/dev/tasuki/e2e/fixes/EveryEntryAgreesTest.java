@@ -326,11 +326,10 @@ final class EveryEntryAgreesTest {
                   new TreeMap<>())
               .seen(snapshot.at());
       List<Entry> started = new ArrayList<>();
-      shipped.forEach(
-          (id, runbook) ->
-              TriggerMatcher.match(runbook.definition(), "alertmanager", alert)
-                  .matches()
-                  .forEach(match -> started.add(new Entry(id, match.parameters()))));
+      shipped.forEach((id, runbook) ->
+          TriggerMatcher.match(runbook.definition(), "alertmanager", alert)
+              .matches()
+              .forEach(match -> started.add(new Entry(id, match.parameters()))));
       assertThat(started).as("the runs of %s", labels).isNotEmpty();
       entries.addAll(started);
     }

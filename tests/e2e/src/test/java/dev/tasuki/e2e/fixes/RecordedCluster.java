@@ -100,11 +100,10 @@ final class RecordedCluster implements KubernetesClients, AutoCloseable {
         .stream()
         .flatMap(terms -> Stream.of(terms.split(",")))
         .map(term -> term.split("=", 2))
-        .allMatch(
-            term ->
-                term.length == 2
-                    ? values.apply(term[0]).equals(term[1])
-                    : !values.apply(term[0]).isEmpty());
+        .allMatch(term ->
+            term.length == 2
+                ? values.apply(term[0]).equals(term[1])
+                : !values.apply(term[0]).isEmpty());
   }
 
   @Override

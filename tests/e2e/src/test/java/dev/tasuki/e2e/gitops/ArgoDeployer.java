@@ -105,11 +105,11 @@ record ArgoDeployer(TeamShop shop, TeamRepository repository, Maker maker) imple
 
   private static String manifest(String kind, String name, String spec) {
     return """
-        apiVersion: argoproj.io/v1alpha1
-        kind: %s
-        metadata: { name: %s, namespace: argocd }
-        spec: %s
-        """
+    apiVersion: argoproj.io/v1alpha1
+    kind: %s
+    metadata: { name: %s, namespace: argocd }
+    spec: %s
+    """
         .formatted(kind, name, spec);
   }
 }

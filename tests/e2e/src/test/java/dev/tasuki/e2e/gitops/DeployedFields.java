@@ -15,14 +15,13 @@ record DeployedFields(Map<String, String> values) {
             "Deployment", "/apis/apps/v1/namespaces/%s/deployments",
             "Service", "/api/v1/namespaces/%s/services",
             "ConfigMap", "/api/v1/namespaces/%s/configmaps")
-        .forEach(
-            (kind, path) -> {
-              for (JsonNode object : shop.read(path.formatted(namespace)).path("items")) {
-                String name = kind + "/" + object.at("/metadata/name").asText();
-                add(values, name + " /spec", object.path("spec"));
-                add(values, name + " /data", object.path("data"));
-              }
-            });
+        .forEach((kind, path) -> {
+          for (JsonNode object : shop.read(path.formatted(namespace)).path("items")) {
+            String name = kind + "/" + object.at("/metadata/name").asText();
+            add(values, name + " /spec", object.path("spec"));
+            add(values, name + " /data", object.path("data"));
+          }
+        });
     return new DeployedFields(values);
   }
 

@@ -78,11 +78,10 @@ record LayoutDeployer(RealCluster cluster, String name, boolean flux) implements
     Map<String, String> request =
         flux ? Map.of(REQUESTED, Instant.now().toString()) : Map.of(REFRESH, "normal");
     objects(kind)
-        .forEach(
-            one ->
-                cluster
-                    .editor()
-                    .patch(path(kind, one), Map.of("metadata", Map.of("annotations", request))));
+        .forEach(one ->
+            cluster
+                .editor()
+                .patch(path(kind, one), Map.of("metadata", Map.of("annotations", request))));
   }
 
   private List<String> kinds() {

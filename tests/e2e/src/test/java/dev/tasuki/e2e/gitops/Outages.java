@@ -172,11 +172,8 @@ final class Outages implements AutoCloseable {
         repository.putArray("addresses").add(gitea.url() + "/" + project + ".git");
       }
     }
-    STEADY.forEach(
-        runbook ->
-            settings
-                .withObject("/runbook-settings/" + runbook + "/parameters")
-                .put("steady", "5s"));
+    STEADY.forEach(runbook ->
+        settings.withObject("/runbook-settings/" + runbook + "/parameters").put("steady", "5s"));
     settings.withObject("/runbook-settings/argocd-sync-recover/parameters").put("patience", "1m");
     settings.withObject("/runbook-settings/argocd-autosync-restore/parameters").put("every", "10s");
     management.ifPresent(one -> one.declareIn(settings));
@@ -188,11 +185,10 @@ final class Outages implements AutoCloseable {
   }
 
   private Future<?> begin(OutageCase one) {
-    return threads.submit(
-        () -> {
-          play(one);
-          return one;
-        });
+    return threads.submit(() -> {
+      play(one);
+      return one;
+    });
   }
 
   private void play(OutageCase one) throws IOException {

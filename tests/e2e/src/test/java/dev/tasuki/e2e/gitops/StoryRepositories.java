@@ -89,12 +89,11 @@ final class StoryRepositories {
           .as("the changed files, in %s", changed)
           .containsExactlyInAnyOrderElementsOf(
               wanted.propertyStream().map(Map.Entry::getKey).toList());
-      changed.forEach(
-          (file, lines) ->
-              assertThat(String.join("\n", lines))
-                  .matches(
-                      Pattern.quote(String.join("\n", Story.texts(wanted.path(file))))
-                          .replace("*", "\\E.*\\Q")));
+      changed.forEach((file, lines) ->
+          assertThat(String.join("\n", lines))
+              .matches(
+                  Pattern.quote(String.join("\n", Story.texts(wanted.path(file))))
+                      .replace("*", "\\E.*\\Q")));
     }
   }
 

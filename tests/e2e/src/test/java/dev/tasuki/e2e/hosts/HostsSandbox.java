@@ -62,12 +62,11 @@ final class HostsSandbox implements AutoCloseable {
     Files.setPosixFilePermissions(
         Files.writeString(hosts.key("token"), TOKEN), PosixFilePermissions.fromString("rw-------"));
     String runbooks = Json.write(List.of(writeRunbooks().toString()));
-    sandbox.configure(
-        yaml ->
-            yaml.replace("runbooks: []", "runbooks: " + runbooks)
-                + "runners:\n"
-                + runner("hosts", links.stream().map(HostLink::address).toList())
-                + runner("fleet", fleet.stream().map(SshHost::address).toList()));
+    sandbox.configure(yaml ->
+        yaml.replace("runbooks: []", "runbooks: " + runbooks)
+            + "runners:\n"
+            + runner("hosts", links.stream().map(HostLink::address).toList())
+            + runner("fleet", fleet.stream().map(SshHost::address).toList()));
     sandbox.startApplications();
   }
 
@@ -98,15 +97,15 @@ final class HostsSandbox implements AutoCloseable {
 
   private String runner(String name, List<String> addresses) {
     return """
-        %s:
-          ssh: { hosts: %s, known-hosts: "%s" }
-          identities:
-            deploy: { user: deploy, key: "file:%s", sudo: app }
-            look: { user: look, key: "file:%s", reads: true }
-          secrets: { token: "file:%s" }
-          runbooks: [append-line, append-probed, append-briefly, restart-in-waves]
-          targets: [%s]
-      """
+      %s:
+        ssh: { hosts: %s, known-hosts: "%s" }
+        identities:
+          deploy: { user: deploy, key: "file:%s", sudo: app }
+          look: { user: look, key: "file:%s", reads: true }
+        secrets: { token: "file:%s" }
+        runbooks: [append-line, append-probed, append-briefly, restart-in-waves]
+        targets: [%s]
+    """
         .formatted(
             name,
             Json.write(addresses),

@@ -93,9 +93,8 @@ final class FirstRunIT {
 
   private static long restarts(ControlPlane cluster) {
     return cluster.changes().stream()
-        .filter(
-            change ->
-                change.userAgent().startsWith("tasuki") && change.resource().equals("deployments"))
+        .filter(change ->
+            change.userAgent().startsWith("tasuki") && change.resource().equals("deployments"))
         .filter(change -> change.code() == 200 && !change.uri().contains("dryRun"))
         .count();
   }

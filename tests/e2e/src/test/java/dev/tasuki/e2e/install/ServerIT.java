@@ -135,11 +135,10 @@ final class ServerIT {
     machine.type(
         MarkdownPage.of("docs/start/production.md").blocks("sh").getFirst()
             + "tasuki init --yes --user aiko; tasuki allow node-replace --yes");
-    edit(
-        text ->
-            text.replace("7233", "" + Ports.free())
-                + "runbooks: [runbooks]\nshipped: []\nstarter: { port: %d, management-port: %d }\nworker: { management-port: %d }\n"
-                    .formatted(port, Ports.free(), Ports.free()));
+    edit(text ->
+        text.replace("7233", "" + Ports.free())
+            + "runbooks: [runbooks]\nshipped: []\nstarter: { port: %d, management-port: %d }\nworker: { management-port: %d }\n"
+                .formatted(port, Ports.free(), Ports.free()));
   }
 
   private void assertItReloads(ChildProcess server) throws IOException {
@@ -193,10 +192,8 @@ final class ServerIT {
   }
 
   private void move(String ended, String open) throws IOException {
-    edit(
-        text ->
-            text.replaceFirst(
-                "(?m)^temporal:.*\n", machine.here(MOVING.blocks("yaml").getFirst())));
+    edit(text ->
+        text.replaceFirst("(?m)^temporal:.*\n", machine.here(MOVING.blocks("yaml").getFirst())));
     assertThat(machine.type(step(3).lines().findFirst().orElseThrow()))
         .contains("added TasukiTags");
     ChildProcess server = serve();

@@ -29,10 +29,8 @@ final class LeftMeasures {
   /** Its run is then aborted, because it would read on under the roles of the next scenario. */
   void assertListedUntilAborted(RunView end) {
     if (end.steps().stream()
-        .noneMatch(
-            step ->
-                step.path().matches("(.*/)?(track|ends/restore)")
-                    && step.state() == StepState.DONE)) {
+        .noneMatch(step ->
+            step.path().matches("(.*/)?(track|ends/restore)") && step.state() == StepState.DONE)) {
       return;
     }
     assertThat(Await.until(PATIENCE, () -> !of(end).isEmpty())).as("is listed").isTrue();

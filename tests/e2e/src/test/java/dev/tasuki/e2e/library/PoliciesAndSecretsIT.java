@@ -51,11 +51,10 @@ final class PoliciesAndSecretsIT {
         .path("items")
         .forEach(node -> cluster.node(node.at("/metadata/name").asText()).enforcePolicies(router));
     String image = ImageRegistry.ADDRESS + "/app@" + cluster.registry().digest("app:v1");
-    scenarios.adjust(
-        settings -> {
-          settings.withObject("/pods/images/netcheck").put("image", image).put("debug", true);
-          return settings;
-        });
+    scenarios.adjust(settings -> {
+      settings.withObject("/pods/images/netcheck").put("image", image).put("debug", true);
+      return settings;
+    });
   }
 
   @Test

@@ -107,11 +107,10 @@ final class RequestedRights {
                 .filter(right -> !right.getValue() && !isOptional(right.getKey()))
                 .map(Map.Entry::getKey),
             requests()
-                .flatMap(
-                    request ->
-                        actions(request)
-                            .filter(action -> !allowed(request, action))
-                            .map(action -> action.action() + " as " + caller(request))))
+                .flatMap(request ->
+                    actions(request)
+                        .filter(action -> !allowed(request, action))
+                        .map(action -> action.action() + " as " + caller(request))))
         .distinct()
         .toList();
   }
@@ -153,9 +152,8 @@ final class RequestedRights {
     return Stream.concat(
             ClusterRoles.of(runbook.calls()).change().stream().flatMap(RequestedRights::names),
             aws.change().direct().stream().flatMap(statement -> statement.actions().stream()))
-        .filter(
-            right ->
-                !explained.contains(right) && IN_OTHER_CASES.stream().noneMatch(right::matches))
+        .filter(right ->
+            !explained.contains(right) && IN_OTHER_CASES.stream().noneMatch(right::matches))
         .distinct()
         .sorted()
         .toList();
@@ -181,10 +179,9 @@ final class RequestedRights {
   private Stream<AwsRequest> requests() {
     return sandbox.aws().requests().stream()
         .filter(request -> !earlier.contains(request) && !request.service().equals("sts"))
-        .filter(
-            request ->
-                !caller(request).contains("@")
-                    || caller(request).contains("/" + runbook.definition().id() + "."));
+        .filter(request ->
+            !caller(request).contains("@")
+                || caller(request).contains("/" + runbook.definition().id() + "."));
   }
 
   private String caller(AwsRequest request) {

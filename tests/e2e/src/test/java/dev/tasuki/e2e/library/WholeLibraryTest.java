@@ -47,10 +47,9 @@ final class WholeLibraryTest {
             SHIPPED.keySet().stream()
                 // DatabaseLockIT runs it, since its clients have to be real pods.
                 .filter(id -> !id.equals("db-sessions-end"))
-                .filter(
-                    id ->
-                        !id.matches(
-                            "(incident|drill)-.*|.*-track|(cluster|aws-resource|network-path)-diagnose"))
+                .filter(id ->
+                    !id.matches(
+                        "(incident|drill)-.*|.*-track|(cluster|aws-resource|network-path)-diagnose"))
                 .toList());
     assertThat(ScenarioFiles.names())
         .contains("crashloop", "node", "db", "leaked-key", "bad-deploy", "volume", "cost");
@@ -64,10 +63,9 @@ final class WholeLibraryTest {
     assertThat(read)
         .allMatch(right -> right.matches("(get|list|watch) .*|create \\w+reviews\\..*"));
     assertThat(Stream.concat(read.stream(), change.stream()))
-        .noneMatch(
-            right ->
-                right.matches(
-                    ".*\\*.*|(escalate|bind|impersonate) .*|\\w+ (secrets|nodes/proxy|serviceaccounts/token)\\."));
+        .noneMatch(right ->
+            right.matches(
+                ".*\\*.*|(escalate|bind|impersonate) .*|\\w+ (secrets|nodes/proxy|serviceaccounts/token)\\."));
   }
 
   @Test
@@ -76,15 +74,15 @@ final class WholeLibraryTest {
         Files.writeString(
             folder.resolve("tasuki.yml"),
             """
-        accounts:
-          prod:
-            id: "123456789012"
-            regions: [eu-west-1]
-            read: { role: "arn:aws:iam::123456789012:role/tasuki-read" }
-            change: { role: "arn:aws:iam::123456789012:role/tasuki-change" }
-        clusters:
-          prod-a: { account: prod, region: eu-west-1, kubeconfig: none }
-        """);
+            accounts:
+              prod:
+                id: "123456789012"
+                regions: [eu-west-1]
+                read: { role: "arn:aws:iam::123456789012:role/tasuki-read" }
+                change: { role: "arn:aws:iam::123456789012:role/tasuki-change" }
+            clusters:
+              prod-a: { account: prod, region: eu-west-1, kubeconfig: none }
+            """);
     TasukiConfiguration configuration =
         ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow();
     Function<Collection<CheckedRunbook>, LeastRights> rights =
@@ -98,10 +96,9 @@ final class WholeLibraryTest {
     Set<String> change = sum(some -> actions(rights.apply(some).change()));
 
     assertThat(read)
-        .allMatch(
-            action ->
-                action.matches(
-                    "[-\\w]+:(Describe|Get|List|Lookup|Search|Simulate|Filter|St\\w+Query)\\w*|apigateway:GET"));
+        .allMatch(action ->
+            action.matches(
+                "[-\\w]+:(Describe|Get|List|Lookup|Search|Simulate|Filter|St\\w+Query)\\w*|apigateway:GET"));
     assertThat(change)
         .noneMatch(
             action -> action.matches(".*\\*.*|iam:CreateAccessKey|sts:.*|logs:(Delete|Put)Log.*"));
@@ -129,10 +126,8 @@ final class WholeLibraryTest {
 
   private static Stream<String> verbs(List<Permission.Rbac> rules) {
     return rules.stream()
-        .flatMap(
-            rule ->
-                rule.verbs().stream()
-                    .map(verb -> verb + " " + rule.resource() + "." + rule.group()));
+        .flatMap(rule ->
+            rule.verbs().stream().map(verb -> verb + " " + rule.resource() + "." + rule.group()));
   }
 
   private static Stream<String> actions(IdentityRights role) {
@@ -147,9 +142,8 @@ final class WholeLibraryTest {
         .filteredOn(
             one -> one.calls().stream().anyMatch(call -> call.permissions().contains(restore)))
         .isNotEmpty()
-        .allMatch(
-            one ->
-                one.calls().stream()
-                    .anyMatch(call -> call.action().equals("aws.backup.restore-access")));
+        .allMatch(one ->
+            one.calls().stream()
+                .anyMatch(call -> call.action().equals("aws.backup.restore-access")));
   }
 }

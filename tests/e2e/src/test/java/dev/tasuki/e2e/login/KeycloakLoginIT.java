@@ -102,11 +102,11 @@ final class KeycloakLoginIT {
             .awaitReady(Duration.ofMinutes(12), () -> Http.ok(realm));
     String issuers =
         """
-      plain: { url: "%1$s", audience: plain, by-mail: true }
-      pkce: { url: "%1$s", audience: pkce, subject-claim: preferred_username, subjects: { hanako: hanako } }
-      secret: { url: "%1$s", audience: secret, by-mail: true, public-client-secret: "env:CLIENT_SECRET" }
-      no-device-flow: { url: "%1$s", audience: no-device-flow, by-mail: true }
-      """
+        plain: { url: "%1$s", audience: plain, by-mail: true }
+        pkce: { url: "%1$s", audience: pkce, subject-claim: preferred_username, subjects: { hanako: hanako } }
+        secret: { url: "%1$s", audience: secret, by-mail: true, public-client-secret: "env:CLIENT_SECRET" }
+        no-device-flow: { url: "%1$s", audience: no-device-flow, by-mail: true }
+        """
             .formatted(realm);
     starter =
         new LoginStarter(
@@ -187,10 +187,9 @@ final class KeycloakLoginIT {
           .contains("api:hosted", "among its runbooks");
       assertThat(mcp.post("sessions", access).statusCode()).isEqualTo(401);
       assertThat(List.of(tokens.path("id_token").asText(), ofJiro))
-          .allSatisfy(
-              token ->
-                  assertThat(mcp.callTool(token, "search_runbooks", query).statusCode())
-                      .isEqualTo(401));
+          .allSatisfy(token ->
+              assertThat(mcp.callTool(token, "search_runbooks", query).statusCode())
+                  .isEqualTo(401));
     }
   }
 

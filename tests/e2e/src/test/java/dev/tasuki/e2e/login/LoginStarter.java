@@ -52,15 +52,16 @@ final class LoginStarter implements AutoCloseable {
     this.folder = folder;
     String text =
         """
-      temporal: { address: "127.0.0.1:%d" }
-      starter: { port: %d, management-port: %d }
-      keys:
-        signing: { id: starter-1, key: "env:STARTER_KEY" }
-        verifying: [{ id: starter-1, public: "%s" }]
-      people: { members: { hanako: { mail: hanako@example.com } } }
-      api:
-        issuers:
-      %s"""
+        temporal: { address: "127.0.0.1:%d" }
+        starter: { port: %d, management-port: %d }
+        keys:
+          signing: { id: starter-1, key: "env:STARTER_KEY" }
+          verifying: [{ id: starter-1, public: "%s" }]
+        people: { members: { hanako: { mail: hanako@example.com } } }
+        api:
+          issuers:
+        %s\
+        """
             .formatted(
                 Ports.free(),
                 Ports.free(),

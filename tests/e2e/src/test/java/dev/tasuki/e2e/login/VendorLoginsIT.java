@@ -29,21 +29,21 @@ final class VendorLoginsIT {
     okta = new FakeVendor("okta");
     String issuers =
         """
-      google:
-        url: %1$s
-        audience: tasuki
-        by-mail: true
-        public-client-secret: env:CLIENT_SECRET
-        web-ui-audience: web-ui
-      entra:
-        url: %2$s
-        audience: tasuki
-        subject-claim: oid
-        subjects: { hanako: 00000000-0000-0000-66f3-3332eca7ea81 }
-      entra-by-mail: { url: "%2$s", audience: by-mail, by-mail: true }
-      okta: { url: "%3$s/", audience: tasuki, by-mail: true, assume-mail-verified: true }
-      okta-unknown: { url: "%3$s", audience: unknown, by-mail: true }
-      """
+        google:
+          url: %1$s
+          audience: tasuki
+          by-mail: true
+          public-client-secret: env:CLIENT_SECRET
+          web-ui-audience: web-ui
+        entra:
+          url: %2$s
+          audience: tasuki
+          subject-claim: oid
+          subjects: { hanako: 00000000-0000-0000-66f3-3332eca7ea81 }
+        entra-by-mail: { url: "%2$s", audience: by-mail, by-mail: true }
+        okta: { url: "%3$s/", audience: tasuki, by-mail: true, assume-mail-verified: true }
+        okta-unknown: { url: "%3$s", audience: unknown, by-mail: true }
+        """
             .formatted(google.url(), entra.url(), okta.url());
     starter = new LoginStarter(folder, issuers);
   }

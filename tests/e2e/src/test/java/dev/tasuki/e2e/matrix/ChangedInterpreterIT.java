@@ -149,14 +149,13 @@ final class ChangedInterpreterIT {
   private static long timersOfTheNewRules(String run) {
     return rig.chronicle().events(run).stream()
         .filter(event -> event.getEventType() == EventType.EVENT_TYPE_TIMER_STARTED)
-        .filter(
-            event ->
-                event
-                    .getUserMetadata()
-                    .getSummary()
-                    .getData()
-                    .toStringUtf8()
-                    .contains(ChangedBuild.TIMER))
+        .filter(event ->
+            event
+                .getUserMetadata()
+                .getSummary()
+                .getData()
+                .toStringUtf8()
+                .contains(ChangedBuild.TIMER))
         .count();
   }
 }

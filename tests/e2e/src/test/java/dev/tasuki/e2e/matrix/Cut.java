@@ -77,20 +77,19 @@ final class Cut implements AutoCloseable {
 
   private void pump(Socket from, Socket towards) {
     Thread.ofVirtual()
-        .start(
-            () -> {
-              try {
-                InputStream in = from.getInputStream();
-                OutputStream out = towards.getOutputStream();
-                in.transferTo(out);
-              } catch (IOException cutOff) {
-                // One side ended; the other one ends with it.
-                open.remove(from);
-              } finally {
-                quietly(from);
-                quietly(towards);
-              }
-            });
+        .start(() -> {
+          try {
+            InputStream in = from.getInputStream();
+            OutputStream out = towards.getOutputStream();
+            in.transferTo(out);
+          } catch (IOException cutOff) {
+            // One side ended; the other one ends with it.
+            open.remove(from);
+          } finally {
+            quietly(from);
+            quietly(towards);
+          }
+        });
   }
 
   private static void quietly(Socket socket) {

@@ -127,8 +127,8 @@ final class GitMatrixIT {
   /** Each run has a system of its own, since only a few requests may wait for one. */
   private static String system(String run, String kind, String url, Path token) {
     return """
-        %1$s: { kind: %2$s, url: "%3$s", token: "file:%4$s", repositories: { %1$s: { project: acme/%1$s, paths: ["."] } } }
-      """
+      %1$s: { kind: %2$s, url: "%3$s", token: "file:%4$s", repositories: { %1$s: { project: acme/%1$s, paths: ["."] } } }
+    """
         .formatted(run, kind, url, token);
   }
 

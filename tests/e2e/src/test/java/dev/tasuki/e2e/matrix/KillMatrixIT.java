@@ -154,10 +154,8 @@ final class KillMatrixIT {
         all.addAll(round.everyTask(construct));
       } else {
         IntStream.of(construct == Construct.PLAIN ? new int[] {0, 4, 9, 14} : new int[] {11})
-            .forEach(
-                task ->
-                    all.add(
-                        new Setback(rig, construct.plan(KINDS.get(task % KINDS.size())), task)));
+            .forEach(task ->
+                all.add(new Setback(rig, construct.plan(KINDS.get(task % KINDS.size())), task)));
       }
     }
     round.setBack(all);

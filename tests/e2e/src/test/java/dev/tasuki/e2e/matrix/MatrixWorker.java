@@ -31,11 +31,10 @@ public final class MatrixWorker {
             Stream.concat(
                     Stream.of(new ReadOnlyHandler(ledger)),
                     Arrays.stream(LedgerAction.values())
-                        .flatMap(
-                            kind ->
-                                Stream.of(
-                                    new LedgerHandler(ledger, kind, false),
-                                    new LedgerHandler(ledger, kind, true))))
+                        .flatMap(kind ->
+                            Stream.of(
+                                new LedgerHandler(ledger, kind, false),
+                                new LedgerHandler(ledger, kind, true))))
                 .toList()));
   }
 

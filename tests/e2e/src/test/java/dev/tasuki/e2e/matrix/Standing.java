@@ -132,10 +132,8 @@ record Standing(
                 "is unknown",
                 view ->
                     view.steps().stream()
-                        .anyMatch(
-                            step ->
-                                step.path().equals(plan.path())
-                                    && step.state() == StepState.UNKNOWN));
+                        .anyMatch(step ->
+                            step.path().equals(plan.path()) && step.state() == StepState.UNKNOWN));
   }
 
   /**

@@ -163,11 +163,10 @@ final class Night {
     alert("firing");
     people.await("a page", () -> Optional.of(page).filter(Barrier::reached));
     people.await("a ticket", () -> Optional.of(ticket).filter(Barrier::reached));
-    stage.crash(
-        () -> {
-          page.drop();
-          ticket.drop();
-        });
+    stage.crash(() -> {
+      page.drop();
+      ticket.drop();
+    });
   }
 
   private Barrier holdTheAnswerOf(String path) {
@@ -188,12 +187,11 @@ final class Night {
     people.click(TARO, people.message("tonight's release"), IncidentButtons.of("acknowledge"));
     stage
         .systems()
-        .inject(
-            (request, usual) ->
-                Optional.of(
-                    request.method().equals("DELETE")
-                        ? LoopbackHttp.Response.text(403, "forbidden")
-                        : usual.get()));
+        .inject((request, usual) ->
+            Optional.of(
+                request.method().equals("DELETE")
+                    ? LoopbackHttp.Response.text(403, "forbidden")
+                    : usual.get()));
     String run =
         people.start(TARO, "release-revert reason=\"The errors began after tonight's release\"");
     ChannelMessage approval = people.message(run, ApprovalReference.APPROVE);
@@ -312,11 +310,9 @@ final class Night {
     // A killed one may have been sending the first mail, which is reported and not sent again.
     assertThat(texts(signed, Kind.UNDELIVERED))
         .hasSizeLessThanOrEqualTo(1)
-        .allMatch(
-            text ->
-                text.startsWith("the page to sre is not confirmed")
-                    || (stage.isReal()
-                        && text.startsWith("whether jiro was reached is not known")));
+        .allMatch(text ->
+            text.startsWith("the page to sre is not confirmed")
+                || (stage.isReal() && text.startsWith("whether jiro was reached is not known")));
 
     assertThat(effects("page")).doesNotHaveDuplicates().contains(signed.id() + ":call-1:1:pager");
     people.await(

@@ -27,12 +27,12 @@ interface NightStage {
   /** The rules of incidents, with the time to answer and the ways to call of SEV2 and SEV1. */
   static String rules(String answerWithin, String sev2, String sev1) {
     return """
-        shipped: [incident, node-replace]
-        severities:
-          sev2: { call: ["@first"], then: ["@second"], by: [%2$s], answer-within: %1$s }
-          sev1: { call: ["@second", "@leads"], by: [%3$s] }
-        incidents: { tickets: ops, pager: sre }
-        """
+    shipped: [incident, node-replace]
+    severities:
+      sev2: { call: ["@first"], then: ["@second"], by: [%2$s], answer-within: %1$s }
+      sev1: { call: ["@second", "@leads"], by: [%3$s] }
+    incidents: { tickets: ops, pager: sre }
+    """
         .formatted(answerWithin, sev2, sev1);
   }
 

@@ -24,17 +24,16 @@ record RealStage(Sandbox sandbox) implements NightStage, AutoCloseable {
   void start() throws IOException {
     String runbooks = Json.write(NightStage.runbooks(sandbox.folder()).toString());
     String encrypted = HistoryLines.of(sandbox, Instant.EPOCH, true, "history-1");
-    sandbox.configure(
-        yaml ->
-            yaml.replace("runbooks: []", "runbooks: [" + runbooks + "]")
-                    .replaceFirst("(?m)^shipped: .*\n", "")
-                    .replace("\"@sre-oncall\": [hanako, taro]", GROUPS)
-                    .replaceFirst(
-                        "(?m)^  gates:\n.*\n",
-                        "  gates: [%s, %s]\n  break-glass: { group: \"@leads\", review: \"@sre-oncall\" }\n"
-                            .formatted(SEV1_GATES, OTHER_GATES))
-                    .replace("\nkeys:\n", "\nkeys:\n" + encrypted)
-                + NightStage.rules("1m", "slack, pager, mail", "slack, pager, mail, phone"));
+    sandbox.configure(yaml ->
+        yaml.replace("runbooks: []", "runbooks: [" + runbooks + "]")
+                .replaceFirst("(?m)^shipped: .*\n", "")
+                .replace("\"@sre-oncall\": [hanako, taro]", GROUPS)
+                .replaceFirst(
+                    "(?m)^  gates:\n.*\n",
+                    "  gates: [%s, %s]\n  break-glass: { group: \"@leads\", review: \"@sre-oncall\" }\n"
+                        .formatted(SEV1_GATES, OTHER_GATES))
+                .replace("\nkeys:\n", "\nkeys:\n" + encrypted)
+            + NightStage.rules("1m", "slack, pager, mail", "slack, pager, mail, phone"));
     slack().waitLonger();
     sandbox.startApplications();
   }

@@ -153,11 +153,10 @@ final class SeenFromOutside implements AutoCloseable {
     WorkflowClient.newInstance(stubs)
         .fetchHistory(workflow)
         .getEvents()
-        .forEach(
-            event ->
-                values
-                    .mergeFrom(event.getWorkflowExecutionStartedEventAttributes().getInput())
-                    .mergeFrom(event.getWorkflowExecutionSignaledEventAttributes().getInput()));
+        .forEach(event ->
+            values
+                .mergeFrom(event.getWorkflowExecutionStartedEventAttributes().getInput())
+                .mergeFrom(event.getWorkflowExecutionSignaledEventAttributes().getInput()));
     StarterApi.Answer answer =
         stage
             .api()

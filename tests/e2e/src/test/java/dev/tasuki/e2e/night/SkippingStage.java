@@ -121,10 +121,9 @@ final class SkippingStage implements NightStage, AutoCloseable {
         "kind: Component\nmetadata: { name: shop, annotations: { tasuki/tier: tier-1, tasuki/users: all customers } }\n");
     String members =
         people.stream()
-            .map(
-                it ->
-                    "%s: { mail: %1$s@example.com, slack-user: %s, tokens: [{ hash: \"%s\", expires: 2199-01-01 }] }"
-                        .formatted(it.name(), it.slackUser(), Json.digestOfText(it.token())))
+            .map(it ->
+                "%s: { mail: %1$s@example.com, slack-user: %s, tokens: [{ hash: \"%s\", expires: 2199-01-01 }] }"
+                    .formatted(it.name(), it.slackUser(), Json.digestOfText(it.token())))
             .collect(Collectors.joining(", "));
     String yaml =
         """

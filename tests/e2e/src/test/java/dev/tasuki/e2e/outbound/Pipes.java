@@ -61,17 +61,16 @@ final class Pipes implements AutoCloseable {
   }
 
   private static void serve(Door door, SocketAddress to) {
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            while (true) {
-              End client = door.next();
-              Thread.startVirtualThread(() -> join(client, to));
-            }
-          } catch (IOException _) {
-            // The listener was closed.
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        while (true) {
+          End client = door.next();
+          Thread.startVirtualThread(() -> join(client, to));
+        }
+      } catch (IOException _) {
+        // The listener was closed.
+      }
+    });
   }
 
   private static void join(End client, SocketAddress to) {

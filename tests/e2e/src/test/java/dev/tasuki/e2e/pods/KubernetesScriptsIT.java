@@ -120,13 +120,10 @@ final class KubernetesScriptsIT {
     } finally {
       barriers.forEach(Barrier::close);
     }
-    runsByFile.forEach(
-        (file, run) -> {
-          assertThat(outputs(run)).containsEntry("code", "3");
-          assertThat(cluster.ledger(file).lines())
-              .as("%s at %s", file, List.of(requests))
-              .hasSize(1);
-        });
+    runsByFile.forEach((file, run) -> {
+      assertThat(outputs(run)).containsEntry("code", "3");
+      assertThat(cluster.ledger(file).lines()).as("%s at %s", file, List.of(requests)).hasSize(1);
+    });
     awaitNothingLeft();
   }
 
@@ -251,12 +248,11 @@ final class KubernetesScriptsIT {
             "ImagePull",
             approved("append-no-account", Map.of("file", "no-account")),
             "serviceaccount \"absent\" not found")
-        .forEach(
-            (run, why) -> {
-              HeldStep held = held(run);
-              assertThat(held.why()).contains("the script did not run", why);
-              assertThat(held.unknown()).isFalse();
-            });
+        .forEach((run, why) -> {
+          HeldStep held = held(run);
+          assertThat(held.why()).contains("the script did not run", why);
+          assertThat(held.unknown()).isFalse();
+        });
     cluster.awaitNoJob();
   }
 
@@ -313,10 +309,9 @@ final class KubernetesScriptsIT {
 
   private static List<String> webPods() {
     return sandbox.kubernetes().pods().stream()
-        .filter(
-            pod ->
-                pod.at("/spec/serviceAccountName").asText().equals("web")
-                    && pod.at("/metadata/deletionTimestamp").isMissingNode())
+        .filter(pod ->
+            pod.at("/spec/serviceAccountName").asText().equals("web")
+                && pod.at("/metadata/deletionTimestamp").isMissingNode())
         .map(pod -> pod.at("/metadata/name").asText())
         .filter(name -> name.startsWith("web-"))
         .toList();

@@ -108,20 +108,18 @@ final class ScriptCluster implements AutoCloseable {
   private void declareRunners() throws IOException {
     secret("script-password", PASSWORD);
     secret("history-key", HistoryKey.newText());
-    sandbox.configure(
-        yaml ->
-            yaml.replace(
-                "\nkeys:\n",
-                "\nkeys:\n  history: { current: one, known: [{ id: one, key: 'file:history-key' }] }\n"));
+    sandbox.configure(yaml ->
+        yaml.replace(
+            "\nkeys:\n",
+            "\nkeys:\n  history: { current: one, known: [{ id: one, key: 'file:history-key' }] }\n"));
     String declared =
         resource("runners")
             .replace("TOOLS", toolsImage())
             .replace("ROOT", ImageRegistry.ADDRESS + "/app@" + cluster.registry().digest("app:v1"))
             .replace("ABSENT", ImageRegistry.ADDRESS + "/app@sha256:" + "0".repeat(64));
-    sandbox.configure(
-        yaml ->
-            yaml.replace("runbooks: []", "runbooks: [" + Json.write(runbooks.toString()) + "]")
-                + declared);
+    sandbox.configure(yaml ->
+        yaml.replace("runbooks: []", "runbooks: [" + Json.write(runbooks.toString()) + "]")
+            + declared);
   }
 
   private Collection<Runner> configuredRunners() throws IOException {

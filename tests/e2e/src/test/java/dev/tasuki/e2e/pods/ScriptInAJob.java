@@ -39,11 +39,11 @@ public final class ScriptInAJob implements AutoCloseable {
     runner =
         Json.read(
             """
-      { "job": { "namespace": "ops", "image": "%s", "memory-mib": 32,
-                 "volumes": [{ "path": "/ledger", "claim": "ledger" }] },
-        "identities": { "admin": { "service-account": "admin" } },
-        "runbooks": ["append-job"], "targets": ["%s"] }
-      """
+            { "job": { "namespace": "ops", "image": "%s", "memory-mib": 32,
+                       "volumes": [{ "path": "/ledger", "claim": "ledger" }] },
+              "identities": { "admin": { "service-account": "admin" } },
+              "runbooks": ["append-job"], "targets": ["%s"] }
+            """
                 .formatted(cluster.toolsImage(), target),
             JsonNode.class);
   }

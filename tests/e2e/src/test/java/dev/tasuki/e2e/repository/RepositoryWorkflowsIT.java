@@ -32,13 +32,13 @@ final class RepositoryWorkflowsIT {
     var _ =
         shell(
                 """
-            '%s' new --repository .
-            cp ci/install-tasuki.sh ../as-created.sh
-            sed -i "s|^url=.*|url='%s'|; s|^sha256=.*|sha256=$(sha256sum <'%s' | cut -c 1-64)|" ci/install-tasuki.sh
-            git init -q -b main && git config user.name Test && git config user.email test@example.com
-            git add -A && git commit -q -m Begin
-            sed -i 's/min: 3/min: 0/' runbooks/free-disk.yaml && git commit -q -a -m Widen
-            """
+                '%s' new --repository .
+                cp ci/install-tasuki.sh ../as-created.sh
+                sed -i "s|^url=.*|url='%s'|; s|^sha256=.*|sha256=$(sha256sum <'%s' | cut -c 1-64)|" ci/install-tasuki.sh
+                git init -q -b main && git config user.name Test && git config user.email test@example.com
+                git add -A && git commit -q -m Begin
+                sed -i 's/min: 3/min: 0/' runbooks/free-disk.yaml && git commit -q -a -m Widen
+                """
                     .formatted(
                         SharedRelease.launcher(),
                         SharedRelease.ARCHIVE.toUri(),
@@ -82,11 +82,11 @@ final class RepositoryWorkflowsIT {
     var _ =
         shell(
                 """
-            git clone -q . ../gitlab && cd ../gitlab
-            mkdir -p ../light/bin && ln -s '%s' ../light/bin && tar -C .. -czf ../light.tgz light
-            sed -i "s|^url=.*|url=file://$PWD/../light.tgz|; s|^sha256=.*|sha256=$(sha256sum <../light.tgz | cut -c 1-64)|" ci/install-tasuki.sh
-            export CI_PROJECT_DIR=$PWD CI_MERGE_REQUEST_DIFF_BASE_SHA=$(git rev-parse HEAD^)
-            """
+                git clone -q . ../gitlab && cd ../gitlab
+                mkdir -p ../light/bin && ln -s '%s' ../light/bin && tar -C .. -czf ../light.tgz light
+                sed -i "s|^url=.*|url=file://$PWD/../light.tgz|; s|^sha256=.*|sha256=$(sha256sum <../light.tgz | cut -c 1-64)|" ci/install-tasuki.sh
+                export CI_PROJECT_DIR=$PWD CI_MERGE_REQUEST_DIFF_BASE_SHA=$(git rev-parse HEAD^)
+                """
                         .formatted(SharedRelease.launcher())
                     + jobs)
             .ofSuccess();

@@ -55,18 +55,18 @@ final class ScriptOutputIT {
       }
       String settings =
           """
-      console: { enabled: true }
-      runners:
-        vault:
-          ssh: { hosts: ["%s"], known-hosts: "%s" }
-          identities:
-            deploy: { user: deploy, key: "file:%s" }
-            look: { user: look, key: "file:%s", reads: true }
-          secrets: { admin: "file:%s" }
-          runbooks: [hand-on, take-over, add-line]
-          targets: [prod-a]
-          trust-runbook-authors: true
-      """
+          console: { enabled: true }
+          runners:
+            vault:
+              ssh: { hosts: ["%s"], known-hosts: "%s" }
+              identities:
+                deploy: { user: deploy, key: "file:%s" }
+                look: { user: look, key: "file:%s", reads: true }
+              secrets: { admin: "file:%s" }
+              runbooks: [hand-on, take-over, add-line]
+              targets: [prod-a]
+              trust-runbook-authors: true
+          """
               .formatted(
                   host.address(),
                   hosts.knownHosts(),
@@ -76,11 +76,9 @@ final class ScriptOutputIT {
       String keys =
           "\nkeys:\n  history: { current: h, known: [{ id: h, key: 'file:%s' }] }\n"
               .formatted(secret("history", HistoryKey.newText()));
-      sandbox.configure(
-          yaml ->
-              yaml.replace("runbooks: []", "runbooks: [" + runbooks + "]")
-                      .replace("\nkeys:\n", keys)
-                  + settings);
+      sandbox.configure(yaml ->
+          yaml.replace("runbooks: []", "runbooks: [" + runbooks + "]").replace("\nkeys:\n", keys)
+              + settings);
       sandbox.startAsProcess(Application.WORKER);
       sandbox.startStarter();
       new FileStory(sandbox, folder).play();

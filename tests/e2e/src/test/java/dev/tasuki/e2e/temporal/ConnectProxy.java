@@ -23,13 +23,12 @@ final class ConnectProxy implements AutoCloseable {
     this.login = "Basic " + Base64.getEncoder().encodeToString(login.getBytes(US_ASCII)) + "\r\n";
     this.port = port;
     var _ =
-        threads.submit(
-            () -> {
-              while (true) {
-                Socket client = listener.accept();
-                var _ = threads.submit(() -> serve(client));
-              }
-            });
+        threads.submit(() -> {
+          while (true) {
+            Socket client = listener.accept();
+            var _ = threads.submit(() -> serve(client));
+          }
+        });
   }
 
   String url() {

@@ -87,13 +87,13 @@ final class KubeconfigFieldsTest {
         Files.writeString(
             folder.resolve("kubeconfig"),
             """
-    apiVersion: v1
-    kind: Config
-    current-context: x
-    contexts: [{ name: x, context: { cluster: c, user: u } }]
-    clusters: [{ name: c, cluster: { server: "https://127.0.0.1:%d", %s } }]
-    users: [{ name: u, user: { %s } }]
-    """
+            apiVersion: v1
+            kind: Config
+            current-context: x
+            contexts: [{ name: x, context: { cluster: c, user: u } }]
+            clusters: [{ name: c, cluster: { server: "https://127.0.0.1:%d", %s } }]
+            users: [{ name: u, user: { %s } }]
+            """
                 .formatted(server.getAddress().getPort(), cluster, user));
     if (reader == Reader.DIAGNOSE) {
       try (KubernetesClient client =
@@ -157,12 +157,12 @@ final class KubeconfigFieldsTest {
       delimiter = '|',
       textBlock =
           """
-   proxy-url: "socks5://me:s3cr3t@127.0.0.1:1"|token: t|proxy-url: socks5://
-   insecure-skip-tls-verify: true|token: t|insecure-skip-tls-verify
-   disable-compression: true|token: t, as-groups: [a]|without "as"
-   disable-compression: true|token: s3cr3t, username: me|"token" together with "username"
-   disable-compression: true|auth-provider: { name: gcp }|auth-provider
-   """)
+          proxy-url: "socks5://me:s3cr3t@127.0.0.1:1"|token: t|proxy-url: socks5://
+          insecure-skip-tls-verify: true|token: t|insecure-skip-tls-verify
+          disable-compression: true|token: t, as-groups: [a]|without "as"
+          disable-compression: true|token: s3cr3t, username: me|"token" together with "username"
+          disable-compression: true|auth-provider: { name: gcp }|auth-provider
+          """)
   void whatCannotWorkIsRefusedByItsName(String cluster, String user, String named) {
     for (Reader reader : Reader.values()) {
       assertThatThrownBy(() -> ask(reader, NAMED + ", " + cluster, user))

@@ -57,18 +57,18 @@ final class NginxBeforeTemporalIT {
         Files.writeString(
             folder.resolve("nginx.conf"),
             """
-        daemon off; master_process off; pid pid; error_log stderr;
-        events {}
-        http {
-          access_log off; client_body_temp_path tmp; proxy_temp_path tmp;
-          fastcgi_temp_path tmp; uwsgi_temp_path tmp; scgi_temp_path tmp;
-          ssl_certificate server.crt; ssl_certificate_key server.key;
-          ssl_client_certificate ca.crt; ssl_verify_client on;
-          server { listen 127.0.0.1:%d; return 200; }
-          server { listen 127.0.0.1:%d ssl http2; location / { grpc_pass grpc://%s; } }
-          server { listen 127.0.0.1:%d ssl http2; location / { return 404; } }
-        }
-        """
+            daemon off; master_process off; pid pid; error_log stderr;
+            events {}
+            http {
+              access_log off; client_body_temp_path tmp; proxy_temp_path tmp;
+              fastcgi_temp_path tmp; uwsgi_temp_path tmp; scgi_temp_path tmp;
+              ssl_certificate server.crt; ssl_certificate_key server.key;
+              ssl_client_certificate ca.crt; ssl_verify_client on;
+              server { listen 127.0.0.1:%d; return 200; }
+              server { listen 127.0.0.1:%d ssl http2; location / { grpc_pass grpc://%s; } }
+              server { listen 127.0.0.1:%d ssl http2; location / { return 404; } }
+            }
+            """
                 .formatted(health, PORT, temporal.address(), WITHOUT_TEMPORAL));
     String program = OtherPrograms.fetch(TestTools::fetchNginx).toString();
     nginx =

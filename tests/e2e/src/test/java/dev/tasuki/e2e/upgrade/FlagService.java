@@ -50,13 +50,13 @@ final class FlagService implements AutoCloseable {
   /** The lines of {@code tasuki.yml} that load the plug-in. */
   String settings() {
     return """
-      plugins:
-        folder: plugins
-        flags:
-          settings: { url: "http://flags.test" }
-          secrets: { token: "file:${secrets}/alert-token" }
-      outbound: { proxy: "http://127.0.0.1:%d", no-proxy: [127.0.0.1, localhost] }
-      """
+    plugins:
+      folder: plugins
+      flags:
+        settings: { url: "http://flags.test" }
+        secrets: { token: "file:${secrets}/alert-token" }
+    outbound: { proxy: "http://127.0.0.1:%d", no-proxy: [127.0.0.1, localhost] }
+    """
         .formatted(server.getAddress().getPort());
   }
 

@@ -27,23 +27,20 @@ final class ProductClasses {
   private ProductClasses() {}
 
   static List<Class<?>> annotatedWith(Class<? extends Annotation> annotation) {
-    return that(
-        type ->
-            type.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
-                .flatMap(attribute -> attribute.annotations().stream())
-                .anyMatch(it -> it.className().equalsString(annotation.descriptorString())));
+    return that(type ->
+        type.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
+            .flatMap(attribute -> attribute.annotations().stream())
+            .anyMatch(it -> it.className().equalsString(annotation.descriptorString())));
   }
 
   /** The classes that use a field or method whose name matches. */
   static List<Class<?>> using(String member) {
     Pattern wanted = Pattern.compile(member);
-    return that(
-        type ->
-            StreamSupport.stream(type.constantPool().spliterator(), false)
-                .anyMatch(
-                    entry ->
-                        entry instanceof MemberRefEntry used
-                            && wanted.matcher(used.name().stringValue()).matches()));
+    return that(type ->
+        StreamSupport.stream(type.constantPool().spliterator(), false)
+            .anyMatch(entry ->
+                entry instanceof MemberRefEntry used
+                    && wanted.matcher(used.name().stringValue()).matches()));
   }
 
   /** By its name within its package, such as {@code Outer.Inner}. */

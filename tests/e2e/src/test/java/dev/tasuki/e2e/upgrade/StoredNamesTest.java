@@ -57,12 +57,11 @@ final class StoredNamesTest {
   @Test
   void everyTypeInTheAnswerOfAShippedActionHasAnExplicitName() {
     Set<JavaType> types = new HashSet<>();
-    ROOTS.forEach(
-        (root, type) -> {
-          if (root.matches("action .* result|kind .*")) {
-            collect(type, types);
-          }
-        });
+    ROOTS.forEach((root, type) -> {
+      if (root.matches("action .* result|kind .*")) {
+        collect(type, types);
+      }
+    });
     assertThat(types)
         .filteredOn(type -> StoredName.in(type).keySet().stream().anyMatch(n -> n.startsWith(".")))
         .isNotEmpty()
@@ -128,14 +127,13 @@ final class StoredNamesTest {
       Map.Entry<String, JavaType> next = open.removeFirst();
       if (seen.add(next.getValue())) {
         StoredName.in(next.getValue())
-            .forEach(
-                (name, type) -> {
-                  String line = next.getKey() + THEN + name;
-                  open.add(Map.entry(line, type));
-                  if (!listed.contains(new StoredName(next.getValue(), name))) {
-                    lines.add(line);
-                  }
-                });
+            .forEach((name, type) -> {
+              String line = next.getKey() + THEN + name;
+              open.add(Map.entry(line, type));
+              if (!listed.contains(new StoredName(next.getValue(), name))) {
+                lines.add(line);
+              }
+            });
       }
     }
     return lines;

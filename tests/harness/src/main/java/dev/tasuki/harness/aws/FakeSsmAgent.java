@@ -62,14 +62,13 @@ public final class FakeSsmAgent implements AutoCloseable {
   /** Delivers commands as they arrive, until it is closed. */
   public FakeSsmAgent inBackground() {
     background =
-        Await.beside(
-            () ->
-                Await.until(
-                    Duration.ofHours(1),
-                    () -> {
-                      deliver();
-                      return closed;
-                    }));
+        Await.beside(() ->
+            Await.until(
+                Duration.ofHours(1),
+                () -> {
+                  deliver();
+                  return closed;
+                }));
     return this;
   }
 
@@ -110,11 +109,10 @@ public final class FakeSsmAgent implements AutoCloseable {
     parameters.path("commands").forEach(line -> text.append(line.asText()).append('\n'));
     parameters
         .fieldNames()
-        .forEachRemaining(
-            name ->
-                require(
-                    name.matches("commands|executionTimeout|workingDirectory"),
-                    "has the unknown parameter " + name));
+        .forEachRemaining(name ->
+            require(
+                name.matches("commands|executionTimeout|workingDirectory"),
+                "has the unknown parameter " + name));
     require(text.length() < 64_000, "is larger than a document may be");
     require(text.indexOf("{{") < 0, "would have a parameter substituted");
     Printed printed =

@@ -72,14 +72,13 @@ final class RingRunbookTestsIT {
     assertThat(problems.sorted()).isEmpty();
     BothEngines runner = new BothEngines();
     return test.orElseThrow().cases().stream()
-        .map(
-            one ->
-                DynamicTest.dynamicTest(
-                    one.name(),
-                    () -> {
-                      CaseResult result = runner.play(ring, one);
-                      assertThat(result.passed()).as(TEXT.result(result)).isTrue();
-                    }))
+        .map(one ->
+            DynamicTest.dynamicTest(
+                one.name(),
+                () -> {
+                  CaseResult result = runner.play(ring, one);
+                  assertThat(result.passed()).as(TEXT.result(result)).isTrue();
+                }))
         .onClose(runner::close);
   }
 }

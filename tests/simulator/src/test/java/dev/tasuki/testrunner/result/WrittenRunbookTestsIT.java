@@ -43,10 +43,9 @@ final class WrittenRunbookTestsIT {
     BothEngines runner = new BothEngines();
     try (Stream<Path> folders = Files.list(REFUSED)) {
       return folders.sorted().toList().stream()
-          .map(
-              folder ->
-                  DynamicTest.dynamicTest(
-                      folder.getFileName().toString(), () -> refused(runner, folder)))
+          .map(folder ->
+              DynamicTest.dynamicTest(
+                  folder.getFileName().toString(), () -> refused(runner, folder)))
           .onClose(runner::close);
     }
   }
@@ -99,19 +98,17 @@ final class WrittenRunbookTestsIT {
     BothEngines runner = new BothEngines();
     return folders.stream()
         .flatMap(folder -> RunbookTestSuite.read(List.of(folder), List.of()).stream())
-        .flatMap(
-            file -> {
-              assertThat(TEXT.problems(file)).isEmpty();
-              return file.cases(List.of()).stream()
-                  .map(
-                      one ->
-                          DynamicTest.dynamicTest(
-                              file.test().orElseThrow().runbook() + ": " + one.name(),
-                              () -> {
-                                CaseResult result = runner.play(file.runbook().orElseThrow(), one);
-                                assertThat(result.passed()).as(TEXT.result(result)).isTrue();
-                              }));
-            })
+        .flatMap(file -> {
+          assertThat(TEXT.problems(file)).isEmpty();
+          return file.cases(List.of()).stream()
+              .map(one ->
+                  DynamicTest.dynamicTest(
+                      file.test().orElseThrow().runbook() + ": " + one.name(),
+                      () -> {
+                        CaseResult result = runner.play(file.runbook().orElseThrow(), one);
+                        assertThat(result.passed()).as(TEXT.result(result)).isTrue();
+                      }));
+        })
         .onClose(runner::close);
   }
 }

@@ -96,15 +96,13 @@ final class ActionItems {
 
   Stream<Deadline> deadlines() {
     return memory.closed.stream()
-        .flatMap(
-            closed ->
-                memory.prevention.stream()
-                    .filter(actionItem -> actionItem.done().isEmpty())
-                    .flatMap(
-                        actionItem ->
-                            next(actionItem, closed.at())
-                                .map(at -> new Deadline(at, () -> remind(actionItem)))
-                                .stream()));
+        .flatMap(closed ->
+            memory.prevention.stream()
+                .filter(actionItem -> actionItem.done().isEmpty())
+                .flatMap(actionItem ->
+                    next(actionItem, closed.at())
+                        .map(at -> new Deadline(at, () -> remind(actionItem)))
+                        .stream()));
   }
 
   /**

@@ -180,11 +180,10 @@ final class Commanders {
     return !incident.commands(person)
         && (incident.commanderIsGone()
             || offer()
-                .filter(
-                    it ->
-                        it.why().equals(Offer.SILENT)
-                            || it.to().isEmpty()
-                            || IncidentContext.isAmong(person, it.to()))
+                .filter(it ->
+                    it.why().equals(Offer.SILENT)
+                        || it.to().isEmpty()
+                        || IncidentContext.isAmong(person, it.to()))
                 .isPresent());
   }
 
@@ -192,18 +191,17 @@ final class Commanders {
   Optional<Offer> offer() {
     List<String> called =
         calls.open(Purpose.COMMAND).stream().flatMap(call -> call.to.stream()).toList();
-    return memory.offer.map(
-        it ->
-            called.isEmpty()
-                ? it
-                : new Offer(
-                    called,
-                    it.why(),
-                    it.at(),
-                    it.situation(),
-                    it.hypothesis(),
-                    it.next(),
-                    it.nextAt()));
+    return memory.offer.map(it ->
+        called.isEmpty()
+            ? it
+            : new Offer(
+                called,
+                it.why(),
+                it.at(),
+                it.situation(),
+                it.hypothesis(),
+                it.next(),
+                it.nextAt()));
   }
 
   Runnable deputy(Person person, IncidentCommand.Deputy deputy) {
@@ -241,11 +239,10 @@ final class Commanders {
         memory
             .reminded
             .filter(_ -> !offered(Offer.SILENT))
-            .map(
-                at ->
-                    new Deadline(
-                        at.plus(incident.origin.rules().silentCommander()),
-                        () -> relieve(Offer.SILENT, Kind.COMMANDER_SILENT)));
+            .map(at ->
+                new Deadline(
+                    at.plus(incident.origin.rules().silentCommander()),
+                    () -> relieve(Offer.SILENT, Kind.COMMANDER_SILENT)));
     return Stream.concat(
         silent.stream(),
         memory.offer.isPresent()

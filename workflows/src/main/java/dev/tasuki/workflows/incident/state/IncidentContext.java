@@ -152,14 +152,13 @@ final class IncidentContext {
     return IntStream.range(BEGINNING, memory.log.size() - BEGINNING)
         .filter(at -> ROUTINE.contains(memory.log.get(at).kind()))
         .findFirst()
-        .orElseGet(
-            () ->
-                IntStream.range(BEGINNING, memory.log.size())
-                    .filter(at -> !MILESTONES.contains(memory.log.get(at).kind()))
-                    .limit(1)
-                    .filter(at -> at < memory.log.size() - 1)
-                    .findFirst()
-                    .orElse(BEGINNING));
+        .orElseGet(() ->
+            IntStream.range(BEGINNING, memory.log.size())
+                .filter(at -> !MILESTONES.contains(memory.log.get(at).kind()))
+                .limit(1)
+                .filter(at -> at < memory.log.size() - 1)
+                .findFirst()
+                .orElse(BEGINNING));
   }
 
   private static int bytes(IncidentEntry entry) {

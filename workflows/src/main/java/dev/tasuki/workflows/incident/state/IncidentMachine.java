@@ -260,9 +260,8 @@ public final class IncidentMachine {
     String text = ShortText.of(JournalEntry.line(people.english()), 500);
     boolean known =
         memory.log.stream()
-            .anyMatch(
-                it ->
-                    it.kind() == kind && it.subject().equals(way.word()) && it.text().equals(text));
+            .anyMatch(it ->
+                it.kind() == kind && it.subject().equals(way.word()) && it.text().equals(text));
     if (!text.isEmpty() && !known && memory.closed.isEmpty()) {
       Text cut = people.cut(500);
       // The names of those who were reached need no translation.

@@ -225,11 +225,10 @@ final class IncidentPages {
   List<PendingCall> meantFor(Person person) {
     return memory.calls.stream()
         .filter(call -> call.purpose != Purpose.COMMAND)
-        .filter(
-            call ->
-                IncidentContext.isAmong(person, call.to)
-                    || (call.purpose == Purpose.SEVERITY
-                        && (memory.commander.isEmpty() || call.to.isEmpty())))
+        .filter(call ->
+            IncidentContext.isAmong(person, call.to)
+                || (call.purpose == Purpose.SEVERITY
+                    && (memory.commander.isEmpty() || call.to.isEmpty())))
         .toList();
   }
 
@@ -266,11 +265,10 @@ final class IncidentPages {
   private void end(PendingCall call) {
     memory.calls.remove(call);
     // Slack and mail wake nobody, and are how the others learn of it.
-    memory.outbox.removeIf(
-        one ->
-            one.round() > 0
-                && one.subject().equals(call.id)
-                && (one.way() == PagingMethod.PAGER || one.way() == PagingMethod.PHONE));
+    memory.outbox.removeIf(one ->
+        one.round() > 0
+            && one.subject().equals(call.id)
+            && (one.way() == PagingMethod.PAGER || one.way() == PagingMethod.PHONE));
     if (call.paged) {
       incident.send(
           notice(

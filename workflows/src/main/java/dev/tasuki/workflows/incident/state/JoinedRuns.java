@@ -53,14 +53,12 @@ final class JoinedRuns {
   void heard(IncidentRun run) {
     IncidentRun before =
         find(run.id())
-            .orElseGet(
-                () -> {
-                  IncidentRun starting =
-                      IncidentRun.starting(run.id(), run.requester(), run.started());
-                  memory.runs.add(starting);
-                  incident.log(Kind.RUN_JOINED, run.requester(), run.id(), run.title());
-                  return starting;
-                });
+            .orElseGet(() -> {
+              IncidentRun starting = IncidentRun.starting(run.id(), run.requester(), run.started());
+              memory.runs.add(starting);
+              incident.log(Kind.RUN_JOINED, run.requester(), run.id(), run.title());
+              return starting;
+            });
     if (!before.open() && !run.open() && !before.state().equals(IncidentRun.GONE)) {
       return;
     }
@@ -134,17 +132,16 @@ final class JoinedRuns {
   private Stream<Happened> changes(IncidentRun before, IncidentRun run) {
     return run.changes().stream()
         .filter(it -> !before.changes().contains(it))
-        .map(
-            it ->
-                new Happened(
-                    it.at(),
-                    () ->
-                        changed(
-                            run,
-                            it,
-                            before.changes().stream()
-                                .filter(old -> old.path().equals(it.path()))
-                                .reduce((_, last) -> last))));
+        .map(it ->
+            new Happened(
+                it.at(),
+                () ->
+                    changed(
+                        run,
+                        it,
+                        before.changes().stream()
+                            .filter(old -> old.path().equals(it.path()))
+                            .reduce((_, last) -> last))));
   }
 
   private void changed(IncidentRun run, RunChange change, Optional<RunChange> before) {
@@ -166,27 +163,22 @@ final class JoinedRuns {
 
   private Stream<Happened> approvalRequests(IncidentRun before, IncidentRun run) {
     return run.waits().stream()
-        .filter(
-            it ->
-                before.waits().stream()
-                    .noneMatch(
-                        old ->
-                            old.kind().equals(it.kind())
-                                && old.path().equals(it.path())
-                                && old.revision() == it.revision()))
-        .map(
-            it ->
-                new Happened(
-                    it.since(),
-                    () ->
-                        incident.log(
-                            it.kind().equals(IncidentRun.Asked.HELD)
-                                ? Kind.RUN_HELD
-                                : Kind.RUN_ASKS,
-                            "",
-                            run.id(),
-                            it.text(),
-                            it.prompt())));
+        .filter(it ->
+            before.waits().stream()
+                .noneMatch(old ->
+                    old.kind().equals(it.kind())
+                        && old.path().equals(it.path())
+                        && old.revision() == it.revision()))
+        .map(it ->
+            new Happened(
+                it.since(),
+                () ->
+                    incident.log(
+                        it.kind().equals(IncidentRun.Asked.HELD) ? Kind.RUN_HELD : Kind.RUN_ASKS,
+                        "",
+                        run.id(),
+                        it.text(),
+                        it.prompt())));
   }
 
   private void bound() {

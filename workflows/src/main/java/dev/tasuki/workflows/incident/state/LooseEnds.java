@@ -81,11 +81,10 @@ final class LooseEnds {
   void ended(IncidentRun run) {
     run.changes().stream()
         .filter(change -> !Bookkeeping.is(change.action()))
-        .filter(
-            change ->
-                !change.certain()
-                    && change.undo() != UndoState.UNDONE
-                    && change.undo() != UndoState.DEBT)
+        .filter(change ->
+            !change.certain()
+                && change.undo() != UndoState.UNDONE
+                && change.undo() != UndoState.DEBT)
         .forEach(change -> add(Cause.DEBT, run, change));
   }
 
@@ -106,12 +105,11 @@ final class LooseEnds {
   /** What is found again keeps its id. */
   Runnable found(Person person, IncidentCommand.Found found) {
     return () -> {
-      memory.loose.removeIf(
-          it ->
-              it.obstacle().cause() == Cause.LEFTOVER
-                  && (it.change().isEmpty()
-                      ? !found.left().contains(it.obstacle().text())
-                      : found.actions().contains(it.action())));
+      memory.loose.removeIf(it ->
+          it.obstacle().cause() == Cause.LEFTOVER
+              && (it.change().isEmpty()
+                  ? !found.left().contains(it.obstacle().text())
+                  : found.actions().contains(it.action())));
       for (String left : found.left()) {
         if (memory.loose.stream()
                 .noneMatch(it -> it.change().isEmpty() && it.obstacle().text().equals(left))
@@ -138,10 +136,8 @@ final class LooseEnds {
         memory.loose.stream()
             .filter(it -> it.obstacle().id().equalsIgnoreCase(settle.obstacle()))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    IncidentContext.refused(
-                        Text.of("incident.no-cleanup-item", settle.obstacle())));
+            .orElseThrow(() ->
+                IncidentContext.refused(Text.of("incident.no-cleanup-item", settle.obstacle())));
     if (settle.proof().isBlank()) {
       throw new RunbookException(RunbookError.PROOF_MISSING, Text.of("incident.no-evidence"));
     }

@@ -58,9 +58,8 @@ final class RegulatoryNotifications {
     Instant known = aware.since().filter(incident.now::isAfter).orElse(incident.now);
     List<NotificationRule> started =
         applicable.stream()
-            .filter(
-                notification ->
-                    find(notification.name()).filter(it -> !it.known().isAfter(known)).isEmpty())
+            .filter(notification ->
+                find(notification.name()).filter(it -> !it.known().isAfter(known)).isEmpty())
             .toList();
     if (started.isEmpty()) {
       throw refused(Text.of("incident.deadlines-started", aware.trigger()));
@@ -177,10 +176,9 @@ final class RegulatoryNotifications {
     return IncidentRules.calendarOf(notification.name())
         .filter(_ -> miscounted)
         .map(notification::countedBy)
-        .map(
-            it ->
-                new NotificationClock(
-                    it, clock.known(), it.deadline(clock.known()), Optional.empty(), false))
+        .map(it ->
+            new NotificationClock(
+                it, clock.known(), it.deadline(clock.known()), Optional.empty(), false))
         .orElse(clock);
   }
 

@@ -110,11 +110,10 @@ final class SeverityAndPhase {
         .rule()
         .raiseAfter()
         .filter(_ -> memory.phase.acute() && memory.severity != IncidentSeverity.SEV1)
-        .map(
-            after ->
-                new Deadline(
-                    memory.acuteSince.plus(after),
-                    () -> change(memory.severity.raised(), Kind.RAISED_BY_TIME, "", "")))
+        .map(after ->
+            new Deadline(
+                memory.acuteSince.plus(after),
+                () -> change(memory.severity.raised(), Kind.RAISED_BY_TIME, "", "")))
         .stream();
   }
 }

@@ -85,12 +85,8 @@ final class StatusUpdateCadence {
   Stream<Deadline> deadlines() {
     return Stream.of(false, true)
         .filter(_ -> memory.commander.isPresent())
-        .flatMap(
-            outside ->
-                cadence(outside)
-                    .reminder
-                    .map(at -> new Deadline(at, () -> remind(outside)))
-                    .stream());
+        .flatMap(outside ->
+            cadence(outside).reminder.map(at -> new Deadline(at, () -> remind(outside))).stream());
   }
 
   private void remind(boolean outside) {

@@ -117,17 +117,16 @@ final class CleanUpCalls {
   /** Starts the cleanups that the last event has made due. */
   void startDue() {
     new TreeMap<>(run.memory.cleanUps)
-        .forEach(
-            (key, item) -> {
-              if (item.open().kind().delaysUndo()
-                  && run.step(node(item)).state() == StepState.DONE
-                  && run.step(node(item)).inputs.values().equals(item.call().input())) {
-                // A responder has confirmed that the step is done.
-                closed(key);
-              } else if (item.stage() == Stage.NONE && !isRunning(key) && isDue(item)) {
-                start(key, item.at(Stage.FIRST));
-              }
-            });
+        .forEach((key, item) -> {
+          if (item.open().kind().delaysUndo()
+              && run.step(node(item)).state() == StepState.DONE
+              && run.step(node(item)).inputs.values().equals(item.call().input())) {
+            // A responder has confirmed that the step is done.
+            closed(key);
+          } else if (item.stage() == Stage.NONE && !isRunning(key) && isDue(item)) {
+            start(key, item.at(Stage.FIRST));
+          }
+        });
   }
 
   private boolean isDue(CleanUpMemory item) {
@@ -152,12 +151,11 @@ final class CleanUpCalls {
   /** Retries each cleanup before the run ends; an undo or a responder may have closed the item. */
   void startLast() {
     new TreeMap<>(run.memory.cleanUps)
-        .forEach(
-            (key, item) -> {
-              if (item.stage() != Stage.LAST && !isRunning(key)) {
-                start(key, item.at(Stage.LAST));
-              }
-            });
+        .forEach((key, item) -> {
+          if (item.stage() != Stage.LAST && !isRunning(key)) {
+            start(key, item.at(Stage.LAST));
+          }
+        });
   }
 
   private void start(String key, CleanUpMemory item) {
@@ -225,10 +223,9 @@ final class CleanUpCalls {
   /** Whether the rollback must wait for a cleanup, or for a responder's decision about one. */
   boolean delayUndo() {
     return run.memory.cleanUps.entrySet().stream()
-        .anyMatch(
-            it ->
-                isRunning(it.getKey())
-                    || (undoFollows() && isAskedAbout(run.step(node(it.getValue())))));
+        .anyMatch(it ->
+            isRunning(it.getKey())
+                || (undoFollows() && isAskedAbout(run.step(node(it.getValue())))));
   }
 
   boolean isRunningFor(Node node) {

@@ -185,10 +185,9 @@ final class FailedAttempts {
     return failure.code() == RunbookError.TARGET_UNSENT
         && host != null
         && run.memory.steps.values().stream()
-            .noneMatch(
-                it ->
-                    (it.tries.began() || it.mayHaveChanged())
-                        && host.equals(it.inputs.values().get("host")));
+            .noneMatch(it ->
+                (it.tries.began() || it.mayHaveChanged())
+                    && host.equals(it.inputs.values().get("host")));
   }
 
   /** An unassigned manual task has an unknown outcome only after a reset. */

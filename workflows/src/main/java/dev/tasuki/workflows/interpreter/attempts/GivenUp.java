@@ -35,11 +35,10 @@ final class GivenUp {
     Text why =
         until
             .giveUpMessage()
-            .map(
-                message ->
-                    Text.of(
-                        "run.gaveup.said",
-                        Run.cut(Expressions.report(message, status.bindings()), 500)))
+            .map(message ->
+                Text.of(
+                    "run.gaveup.said",
+                    Run.cut(Expressions.report(message, status.bindings()), 500)))
             .orElseGet(() -> Text.of("run.gaveup.said", status.givenUp()));
     Optional<Node> restarted = change(run, reader);
     if (restarted.isPresent()) {

@@ -78,13 +78,10 @@ final class KeptFindings {
   private static boolean repeats(RunFinding found, RunFinding earlier) {
     return !found.causes().isEmpty()
         && found.causes().stream()
-            .allMatch(
-                cause ->
-                    earlier.causes().stream()
-                        .anyMatch(
-                            it ->
-                                it.kind().equals(cause.kind())
-                                    && it.object().equals(cause.object())));
+            .allMatch(cause ->
+                earlier.causes().stream()
+                    .anyMatch(it ->
+                        it.kind().equals(cause.kind()) && it.object().equals(cause.object())));
   }
 
   private static RunFinding ofCluster(JsonNode answer, Instant now) {
@@ -200,9 +197,8 @@ final class KeptFindings {
         time(series.path("since")),
         series.path("usual").asDouble(),
         each(series, "points")
-            .map(
-                point ->
-                    new RunFinding.Sample(time(point.path("at")), point.path("value").asDouble()))
+            .map(point ->
+                new RunFinding.Sample(time(point.path("at")), point.path("value").asDouble()))
             .toList());
   }
 

@@ -71,13 +71,12 @@ final class Standstills {
     ask(node, by);
     by.frozen()
         .flatMap(Frozen::until)
-        .ifPresent(
-            until ->
-                run.timer(
-                    node.path,
-                    Purpose.FREEZE_ENDS,
-                    Duration.between(run.now, until),
-                    "the freeze " + by.frozen().get().name() + " ends"));
+        .ifPresent(until ->
+            run.timer(
+                node.path,
+                Purpose.FREEZE_ENDS,
+                Duration.between(run.now, until),
+                "the freeze " + by.frozen().get().name() + " ends"));
   }
 
   void forget(String path) {

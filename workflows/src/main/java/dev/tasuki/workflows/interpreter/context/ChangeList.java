@@ -58,11 +58,10 @@ public record ChangeList(Run run) {
     return all().stream()
         .filter(it -> it.undo != UndoState.UNDONE)
         .map(ChangedStep::node)
-        .flatMap(
-            node ->
-                node.step instanceof Step.Run
-                    ? run.step(node).child.left().stream().map(path -> node.path + "/" + path)
-                    : Stream.of(node.path))
+        .flatMap(node ->
+            node.step instanceof Step.Run
+                ? run.step(node).child.left().stream().map(path -> node.path + "/" + path)
+                : Stream.of(node.path))
         .toList();
   }
 
@@ -85,10 +84,8 @@ public record ChangeList(Run run) {
         .inOrder(run.memory.steps, step -> step.calls.total() > 0 || step.mayHaveChanged())
         .stream()
         .filter(Node::unwinding)
-        .filter(
-            it ->
-                it.step instanceof Step.Run
-                    || (run.tree.changes(it) && run.step(it).mayHaveChanged()))
+        .filter(it ->
+            it.step instanceof Step.Run || (run.tree.changes(it) && run.step(it).mayHaveChanged()))
         .map(it -> it.path)
         .toList();
   }

@@ -78,11 +78,8 @@ public final class ChangeTurns {
   }
 
   private Stream<Node> unknown() {
-    mayBeUnknown.removeIf(
-        path ->
-            Optional.ofNullable(run.memory.steps.get(path))
-                .filter(it -> it.tries.unknown())
-                .isEmpty());
+    mayBeUnknown.removeIf(path ->
+        Optional.ofNullable(run.memory.steps.get(path)).filter(it -> it.tries.unknown()).isEmpty());
     return mayBeUnknown.stream()
         .flatMap(path -> run.tree.find(path).stream())
         .filter(this::holdsOthersUp);

@@ -63,11 +63,10 @@ public record DroppedItems(Run run) {
   /** The state of a group in a dropped item, or of that item, once its steps have ended. */
   public Optional<StepState> end(Node group) {
     return around(group)
-        .map(
-            item ->
-                run.step(item).loop.dropped().orElseThrow() == LoopMemory.Dropped.TOLERATED
-                    ? StepState.FAILED
-                    : StepState.SKIPPED);
+        .map(item ->
+            run.step(item).loop.dropped().orElseThrow() == LoopMemory.Dropped.TOLERATED
+                ? StepState.FAILED
+                : StepState.SKIPPED);
   }
 
   /** The dropped item that is or encloses this step. */

@@ -31,10 +31,8 @@ public record ForgottenChanges(Run run) {
     IntentId.inJournal(journal, own.parent(), own.run())
         .forEach(it -> byStep.computeIfAbsent(it.step(), _ -> new ArrayList<>()).add(it));
     if (!byStep.isEmpty()) {
-      run.memory.steps.forEach(
-          (path, step) ->
-              byStep.computeIfPresent(
-                  IntentId.ofStep(path), (_, all) -> unexplained(path, step, all)));
+      run.memory.steps.forEach((path, step) ->
+          byStep.computeIfPresent(IntentId.ofStep(path), (_, all) -> unexplained(path, step, all)));
     }
     return byStep.values().stream().anyMatch(all -> !all.isEmpty());
   }

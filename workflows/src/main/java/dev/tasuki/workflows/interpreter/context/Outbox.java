@@ -98,13 +98,11 @@ public class Outbox {
 
   /** Restarts pending timers with their remaining time, since continue-as-new discards them. */
   public void startTimersAgain() {
-    memory.pending.forEach(
-        (id, pending) ->
-            pending
-                .due()
-                .ifPresent(
-                    due ->
-                        orders.add(startTimer(id, Duration.between(now, due), pending.summary()))));
+    memory.pending.forEach((id, pending) ->
+        pending
+            .due()
+            .ifPresent(
+                due -> orders.add(startTimer(id, Duration.between(now, due), pending.summary()))));
   }
 
   private String enter(

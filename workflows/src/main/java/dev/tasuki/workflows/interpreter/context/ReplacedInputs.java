@@ -49,9 +49,8 @@ public record ReplacedInputs(Run run, Node change) {
   private static void addTemplates(
       Object written, String expression, Map<String, String> substitutes) {
     if (written instanceof Map<?, ?> entries) {
-      entries.forEach(
-          (key, value) ->
-              addTemplates(value, expression + "[" + Json.write(key) + "]", substitutes));
+      entries.forEach((key, value) ->
+          addTemplates(value, expression + "[" + Json.write(key) + "]", substitutes));
     } else if (written instanceof String text && !StepBindings.read(text).isEmpty()) {
       substitutes.put(text, "${" + expression + "}");
     }

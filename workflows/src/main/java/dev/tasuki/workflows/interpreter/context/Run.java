@@ -194,17 +194,12 @@ public final class Run extends Outbox {
 
   /** The notice that the run's alert has resolved, if it has. */
   public Optional<Text> alertOver() {
-    return memory.alertResolved.flatMap(
-        at ->
-            start
-                .body()
-                .alert()
-                .map(
-                    alert ->
-                        Text.of(
-                            "run.alert-resolved",
-                            alert.name(),
-                            at.truncatedTo(ChronoUnit.SECONDS))));
+    return memory.alertResolved.flatMap(at ->
+        start
+            .body()
+            .alert()
+            .map(alert ->
+                Text.of("run.alert-resolved", alert.name(), at.truncatedTo(ChronoUnit.SECONDS))));
   }
 
   /** A change whose outcome is not known: its attempt was lost, or it is still under way. */
@@ -218,9 +213,8 @@ public final class Run extends Outbox {
                     || step.phase() instanceof StepPhase.Probing
                     || step.phase() instanceof StepPhase.Resting)
         .stream()
-        .filter(
-            node ->
-                step(node).tries.unknown() || tree.changes(node) || node.step instanceof Step.Run)
+        .filter(node ->
+            step(node).tries.unknown() || tree.changes(node) || node.step instanceof Step.Run)
         .findFirst();
   }
 
@@ -236,10 +230,9 @@ public final class Run extends Outbox {
   /** Whether the step, or one inside it, has a pending call or timer other than a group timeout. */
   public boolean busy(Node node) {
     return memory.pending.values().stream()
-        .anyMatch(
-            pending ->
-                pending.purpose() != Purpose.GROUP_LATE
-                    && tree.find(pending.path()).map(n -> n.inside(node)).orElse(false));
+        .anyMatch(pending ->
+            pending.purpose() != Purpose.GROUP_LATE
+                && tree.find(pending.path()).map(n -> n.inside(node)).orElse(false));
   }
 
   /** Pushes a change's undo onto the stack. This must happen before the change starts. */
@@ -336,10 +329,9 @@ public final class Run extends Outbox {
     memory.ending =
         Optional.of(
             before
-                .map(
-                    e ->
-                        new RunMemory.Ending(
-                            e.outcome(), Text.join(" ", e.messageText(), message), undo, true))
+                .map(e ->
+                    new RunMemory.Ending(
+                        e.outcome(), Text.join(" ", e.messageText(), message), undo, true))
                 .orElseGet(() -> new RunMemory.Ending(outcome, message, undo, true)));
     deferFinallyToUnwinder();
   }

@@ -142,17 +142,16 @@ public final class StepBindings {
     SortedMap<String, Object> known = new TreeMap<>();
     block
         .with()
-        .forEach(
-            (name, tree) -> {
-              try {
-                if (wanted.test(name)) {
-                  known.put(name, Expressions.renderTree(tree, forTemplates(node, tree)));
-                }
-              } catch (RunbookException e) {
-                // Depends on a step that has not run; the gate shows it as known later.
-                known.remove(name);
-              }
-            });
+        .forEach((name, tree) -> {
+          try {
+            if (wanted.test(name)) {
+              known.put(name, Expressions.renderTree(tree, forTemplates(node, tree)));
+            }
+          } catch (RunbookException e) {
+            // Depends on a step that has not run; the gate shows it as known later.
+            known.remove(name);
+          }
+        });
     return ParameterValues.bind(
         block.parameters(), ParameterValues.check(block.parameters(), known).values());
   }

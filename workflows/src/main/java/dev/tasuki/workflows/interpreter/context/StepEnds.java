@@ -76,11 +76,8 @@ public final class StepEnds {
         run.step(node)
             .time
             .deadline()
-            .map(
-                by ->
-                    unattended()
-                        ? Text.of("diagnosis.step-late", by)
-                        : Text.of("run.late.plain", by))
+            .map(by ->
+                unattended() ? Text.of("diagnosis.step-late", by) : Text.of("run.late.plain", by))
             .orElse(Text.of("step.late"));
     Text why =
         withLastSaid(because.isEmpty() ? late : Text.join(": ", late, because), run.step(node));
@@ -218,16 +215,14 @@ public final class StepEnds {
     }
     long unread =
         run.memory.steps.entrySet().stream()
-            .filter(
-                it ->
-                    List.of(StepState.FAILED, StepState.TIMED_OUT).contains(it.getValue().state()))
-            .filter(
-                it ->
-                    it.getValue()
-                        .error()
-                        .filter(code -> code != RunbookError.TARGET_NOT_FOUND)
-                        .filter(code -> code != RunbookError.TARGET_UNCONFIGURED)
-                        .isPresent())
+            .filter(it ->
+                List.of(StepState.FAILED, StepState.TIMED_OUT).contains(it.getValue().state()))
+            .filter(it ->
+                it.getValue()
+                    .error()
+                    .filter(code -> code != RunbookError.TARGET_NOT_FOUND)
+                    .filter(code -> code != RunbookError.TARGET_UNCONFIGURED)
+                    .isPresent())
             .flatMap(it -> run.tree.find(it.getKey()).stream())
             .filter(node -> node.step instanceof Step.Action)
             .count();

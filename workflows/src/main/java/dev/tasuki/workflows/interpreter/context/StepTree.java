@@ -129,12 +129,11 @@ public final class StepTree {
   /** Returns the steps whose memory matches, in the order of the body. */
   public <T> List<Node> inOrder(SortedMap<String, T> memories, Predicate<T> wanted) {
     List<Node> nodes = new ArrayList<>();
-    memories.forEach(
-        (path, memory) -> {
-          if (wanted.test(memory)) {
-            find(path).ifPresent(nodes::add);
-          }
-        });
+    memories.forEach((path, memory) -> {
+      if (wanted.test(memory)) {
+        find(path).ifPresent(nodes::add);
+      }
+    });
     var _ = body(); // Gives the steps their positions.
     nodes.sort(Comparator.comparingInt(node -> node.position));
     return nodes;

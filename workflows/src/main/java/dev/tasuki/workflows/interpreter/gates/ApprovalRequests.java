@@ -241,23 +241,17 @@ final class ApprovalRequests {
     Node seen = run.tree.node(path);
     Step.Action action = seen.action();
     SortedMap<String, Object> facts = approvals.approvalFacts(seen, look);
-    gate.parts.replaceAll(
-        part ->
-            part.path().equals(path)
-                ? new GateMemory.Part(
-                    path,
-                    approvals.planned(
-                        seen,
-                        action,
-                        part.shown().input(),
-                        facts,
-                        look.effectTexts(),
-                        look.fidelity()),
-                    part.input(),
-                    part.deferred(),
-                    facts,
-                    canPreview(part))
-                : part);
+    gate.parts.replaceAll(part ->
+        part.path().equals(path)
+            ? new GateMemory.Part(
+                path,
+                approvals.planned(
+                    seen, action, part.shown().input(), facts, look.effectTexts(), look.fidelity()),
+                part.input(),
+                part.deferred(),
+                facts,
+                canPreview(part))
+            : part);
     gate.awaited.remove(path);
     prepared(node);
   }

@@ -80,20 +80,19 @@ final class Approvals {
     SortedMap<String, Object> ready = new TreeMap<>();
     SortedMap<String, Object> with = new TreeMap<>(action.with());
     with.keySet().removeAll(run.step(node).inputs.replaced().keySet());
-    with.forEach(
-        (name, tree) -> {
-          Optional<String> later = ahead.waitsFor(gate, node, tree);
-          if (later.isPresent()) {
-            deferred.put(name, Json.write(tree));
-            shown.put(
-                name,
-                ScriptRules.applyTo(action.action()) && tree instanceof Map<?, ?> variables
-                    ? WrittenScript.shown(variables, template -> knownNow(gate, node, template))
-                    : "known after " + later.get());
-          } else {
-            ready.put(name, tree);
-          }
-        });
+    with.forEach((name, tree) -> {
+      Optional<String> later = ahead.waitsFor(gate, node, tree);
+      if (later.isPresent()) {
+        deferred.put(name, Json.write(tree));
+        shown.put(
+            name,
+            ScriptRules.applyTo(action.action()) && tree instanceof Map<?, ?> variables
+                ? WrittenScript.shown(variables, template -> knownNow(gate, node, template))
+                : "known after " + later.get());
+      } else {
+        ready.put(name, tree);
+      }
+    });
     SortedMap<String, Object> known = run.templates.inputs(node, ready);
     shown.putAll(known);
     return new GateMemory.Part(
@@ -208,13 +207,12 @@ final class Approvals {
   private static List<String> lines(String path, List<SortedMap<String, ?>> values) {
     return values.stream()
         .flatMap(named -> named.entrySet().stream())
-        .map(
-            one ->
-                path
-                    + " "
-                    + one.getKey()
-                    + " = "
-                    + Run.cut(Json.write(beginning(one.getValue())), SHOWN))
+        .map(one ->
+            path
+                + " "
+                + one.getKey()
+                + " = "
+                + Run.cut(Json.write(beginning(one.getValue())), SHOWN))
         .toList();
   }
 
@@ -296,11 +294,9 @@ final class Approvals {
             && run.gate(node).parts.stream()
                 .flatMap(part -> run.tree.node(part.path()).items().stream())
                 .map(item -> item.around().orElseThrow())
-                .anyMatch(
-                    loop ->
-                        loop.inside(node)
-                            && (LoopItems.areMany(loop)
-                                || !((Step.Loop) loop.step).waves().isEmpty()));
+                .anyMatch(loop ->
+                    loop.inside(node)
+                        && (LoopItems.areMany(loop) || !((Step.Loop) loop.step).waves().isEmpty()));
     try {
       return Optional.of(node)
           .filter(_ -> rollout)

@@ -152,21 +152,19 @@ final class CoveredCleanup {
     SortedMap<String, String> deferred = new TreeMap<>();
     inverse
         .with()
-        .forEach(
-            (to, from) -> {
-              String expression = part.deferred().get(first(from));
-              if (expression != null) {
-                known.remove(first(to));
-                deferred.put(first(to), expression);
-              }
-            });
+        .forEach((to, from) -> {
+          String expression = part.deferred().get(first(from));
+          if (expression != null) {
+            known.remove(first(to));
+            deferred.put(first(to), expression);
+          }
+        });
     inverse
         .fromOutput()
-        .forEach(
-            (to, from) -> {
-              known.remove(to);
-              deferred.put(to, "output." + from);
-            });
+        .forEach((to, from) -> {
+          known.remove(to);
+          deferred.put(to, "output." + from);
+        });
     return new GateMemory.Aside(node.path, "undo", inverse.action(), node.path, known, deferred);
   }
 
@@ -180,12 +178,11 @@ final class CoveredCleanup {
     SortedMap<String, Object> known = new TreeMap<>();
     SortedMap<String, String> deferred = new TreeMap<>();
     ReplacedInputs.followedIn(run, node, action.with())
-        .forEach(
-            (name, tree) ->
-                settled(node, tree, of)
-                    .ifPresentOrElse(
-                        value -> value.ifPresent(v -> known.put(name, v)),
-                        () -> deferred.put(name, Json.write(tree))));
+        .forEach((name, tree) ->
+            settled(node, tree, of)
+                .ifPresentOrElse(
+                    value -> value.ifPresent(v -> known.put(name, v)),
+                    () -> deferred.put(name, Json.write(tree))));
     return new GateMemory.Aside(node.path, role, action.action(), node.path, known, deferred);
   }
 

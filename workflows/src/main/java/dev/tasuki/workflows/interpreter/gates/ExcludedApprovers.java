@@ -31,12 +31,10 @@ final class ExcludedApprovers {
       return List.of();
     }
     List<ExcludedApprover> all = new ArrayList<>();
-    run.memory.forms.forEach(
-        (path, form) ->
-            form.by
-                .filter(_ -> anyForm || read(run, path))
-                .ifPresent(
-                    who -> all.add(new ExcludedApprover(who, ExcludedApprover.Why.FORM, path))));
+    run.memory.forms.forEach((path, form) ->
+        form.by
+            .filter(_ -> anyForm || read(run, path))
+            .ifPresent(who -> all.add(new ExcludedApprover(who, ExcludedApprover.Why.FORM, path))));
     all.add(
         new ExcludedApprover(
             run.start.body().requester().name(), ExcludedApprover.Why.REQUESTER, ""));

@@ -63,11 +63,9 @@ final class GateReviews {
         && run.start.body().agent().isEmpty()
         && gate.policy
             .flatMap(GatePolicy::contain)
-            .filter(
-                rule ->
-                    parts.stream().allMatch(part -> rule.covers(part.shown().action(), false))
-                        && gate.asides.stream()
-                            .allMatch(aside -> rule.covers(aside.action(), true)))
+            .filter(rule ->
+                parts.stream().allMatch(part -> rule.covers(part.shown().action(), false))
+                    && gate.asides.stream().allMatch(aside -> rule.covers(aside.action(), true)))
             .isPresent();
   }
 

@@ -83,10 +83,9 @@ public final class Gatekeeper {
     if (gate.isPresent()
         && run.memory.follows(RuleChange.CLOSED_GATE_ASKS_AGAIN)
         && run.holds().entrySet().stream()
-            .noneMatch(
-                it ->
-                    it.getValue().kind() == Hold.Kind.GATE
-                        && run.tree.node(it.getKey()).gatekeeper().equals(gate))) {
+            .noneMatch(it ->
+                it.getValue().kind() == Hold.Kind.GATE
+                    && run.tree.node(it.getKey()).gatekeeper().equals(gate))) {
       ask(gate.get(), waiter, run.gate(gate.get()).whyAskedAnew());
     }
   }

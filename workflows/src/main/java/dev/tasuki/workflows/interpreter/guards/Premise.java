@@ -63,16 +63,15 @@ final class Premise {
   /** Whether the run may have made a change of at least this risk. */
   private boolean changed(Risk least) {
     return run.memory.stack.stream()
-        .anyMatch(
-            entry ->
-                switch (entry.kind) {
-                  case FINALLY -> false;
-                  case CHILD -> true;
-                  case UNDO -> {
-                    Node node = run.tree.node(entry.path);
-                    yield run.tree.risk(node).atLeast(least) && mayHaveChanged(run.step(node));
-                  }
-                });
+        .anyMatch(entry ->
+            switch (entry.kind) {
+              case FINALLY -> false;
+              case CHILD -> true;
+              case UNDO -> {
+                Node node = run.tree.node(entry.path);
+                yield run.tree.risk(node).atLeast(least) && mayHaveChanged(run.step(node));
+              }
+            });
   }
 
   private static boolean mayHaveChanged(StepMemory step) {

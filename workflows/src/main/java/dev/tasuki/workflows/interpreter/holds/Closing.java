@@ -58,13 +58,11 @@ final class Closing {
   /** The advice that precedes the reason for a hold once the premise is false. */
   Optional<Text> advice() {
     return untrue()
-        .map(
-            it ->
-                Text.join(
-                    " ",
-                    Text.of(
-                        it.faultIsGone() ? "close.gone" : "close.untrue", it.since(), it.whyText()),
-                    obstacle().orElseGet(() -> command(it))));
+        .map(it ->
+            Text.join(
+                " ",
+                Text.of(it.faultIsGone() ? "close.gone" : "close.untrue", it.since(), it.whyText()),
+                obstacle().orElseGet(() -> command(it))));
   }
 
   private Text command(WatchMemory.Untrue untrue) {

@@ -142,9 +142,8 @@ final class DoneByHand {
   private void bindToApproval(Node node, StepMemory step) {
     node.gatekeeper()
         .filter(gate -> step.tries.approval().isEmpty() && !run.gate(gate).passages.isEmpty())
-        .ifPresent(
-            gate ->
-                step.tries.approve(new Try.Approval(gate.path, run.gate(gate).passages.lastKey())));
+        .ifPresent(gate ->
+            step.tries.approve(new Try.Approval(gate.path, run.gate(gate).passages.lastKey())));
   }
 
   private void fill(Node node, StepMemory step, CommandRecord command) {

@@ -243,10 +243,9 @@ public final class HeldSteps {
     }
     return run.tree
         .find(path)
-        .filter(
-            n ->
-                run.tree.root().children.stream()
-                    .anyMatch(top -> n.inside(top) && verify.contains(top.step)))
+        .filter(n ->
+            run.tree.root().children.stream()
+                .anyMatch(top -> n.inside(top) && verify.contains(top.step)))
         .isPresent();
   }
 

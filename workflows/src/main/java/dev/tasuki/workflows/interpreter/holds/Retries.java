@@ -157,9 +157,8 @@ final class Retries {
       List<String> keep =
           Stream.concat(run.tree.body().stream(), finallyAround(node))
               .filter(other -> other != node && !run.step(other).over())
-              .filter(
-                  other ->
-                      other.step instanceof Step.Action action && usesTemplate(action, written))
+              .filter(other ->
+                  other.step instanceof Step.Action action && usesTemplate(action, written))
               .map(other -> other.path)
               .toList();
       if (!keep.isEmpty()) {
@@ -236,11 +235,10 @@ final class Retries {
     }
     new RetryPreviews(run, attempts)
         .checkedBy(node)
-        .ifPresent(
-            read -> {
-              restart(read, run.step(read));
-              step.holds.runFirst(Optional.of(read.path));
-            });
+        .ifPresent(read -> {
+          restart(read, run.step(read));
+          step.holds.runFirst(Optional.of(read.path));
+        });
   }
 
   /** Restarts a change that the target accepted but did not complete. It needs a new approval. */
@@ -249,11 +247,10 @@ final class Retries {
         .gatekeeper()
         .map(run::gate)
         .filter(gate -> gate.state == GateMemory.State.PASSED)
-        .ifPresent(
-            gate -> {
-              gate.state = GateMemory.State.CLOSED;
-              gate.voidApprovals(Text.of("run.accepted", change.path));
-            });
+        .ifPresent(gate -> {
+          gate.state = GateMemory.State.CLOSED;
+          gate.voidApprovals(Text.of("run.accepted", change.path));
+        });
     StepMemory begun = run.step(change);
     begun.inputs.continueFrom(Optional.empty());
     restart(change, begun);

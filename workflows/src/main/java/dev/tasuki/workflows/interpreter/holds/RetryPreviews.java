@@ -75,11 +75,10 @@ record RetryPreviews(Run run, Attempts attempts) {
    */
   Optional<Node> secondEffect(Node node) {
     return checkedBy(node)
-        .filter(
-            it ->
-                !node.aside()
-                    && run.tree.changes(it)
-                    && (run.facts(it).repeat() != Repeat.SAFE || run.tree.declared(it)));
+        .filter(it ->
+            !node.aside()
+                && run.tree.changes(it)
+                && (run.facts(it).repeat() != Repeat.SAFE || run.tree.declared(it)));
   }
 
   /** The latest action whose result an {@code assert} reads. Its retry runs that action first. */

@@ -225,12 +225,11 @@ public final class Locks {
   /** Repeats the open requests. A lock that has one already keeps the run's place in its queue. */
   public void askAgain() {
     if (run.memory.follows(RuleChange.WAKING_REPEATS_LOCK_REQUESTS)) {
-      run.memory.locks.forEach(
-          (key, lock) -> {
-            if (!lock.held && !lock.lost) {
-              request(key, lock);
-            }
-          });
+      run.memory.locks.forEach((key, lock) -> {
+        if (!lock.held && !lock.lost) {
+          request(key, lock);
+        }
+      });
     }
   }
 
@@ -305,11 +304,8 @@ public final class Locks {
     try {
       boolean held =
           wanted(node).keySet().stream()
-              .allMatch(
-                  key ->
-                      Optional.ofNullable(run.memory.locks.get(key))
-                          .map(l -> l.held)
-                          .orElse(false));
+              .allMatch(key ->
+                  Optional.ofNullable(run.memory.locks.get(key)).map(l -> l.held).orElse(false));
       // A lock that is held for another step would be released with that step.
       return (held && !run.memory.follows(RuleChange.CLEANUP_KEEPS_TO_ITS_LOCKS)) || ready(node);
     } catch (RunbookException e) {

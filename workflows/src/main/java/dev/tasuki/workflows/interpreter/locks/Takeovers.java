@@ -75,14 +75,13 @@ final class Takeovers {
         run.tree.body().stream()
             .filter(node -> node.inside(owner) || owner.inside(node))
             .map(node -> node.path)
-            .anyMatch(
-                path ->
-                    Optional.ofNullable(run.memory.gates.get(path))
-                            .filter(gate -> gate.state == GateMemory.State.OPEN)
-                            .isPresent()
-                        || Optional.ofNullable(run.memory.forms.get(path))
-                            .filter(form -> form.state == FormMemory.State.OPEN)
-                            .isPresent());
+            .anyMatch(path ->
+                Optional.ofNullable(run.memory.gates.get(path))
+                        .filter(gate -> gate.state == GateMemory.State.OPEN)
+                        .isPresent()
+                    || Optional.ofNullable(run.memory.forms.get(path))
+                        .filter(form -> form.state == FormMemory.State.OPEN)
+                        .isPresent());
     return asks
         || run.memory.steps.entrySet().stream()
             .filter(step -> step.getValue().holds.current().isPresent())

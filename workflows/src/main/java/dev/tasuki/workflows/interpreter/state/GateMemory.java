@@ -198,10 +198,9 @@ public final class GateMemory {
   public int lastPassageOfCleanup(String step) {
     List<String> paths = GateStep.askedAs(step);
     return passages.reversed().entrySet().stream()
-        .filter(
-            it ->
-                it.getValue().covered().stream()
-                    .anyMatch(one -> one.aside() && paths.contains(one.path())))
+        .filter(it ->
+            it.getValue().covered().stream()
+                .anyMatch(one -> one.aside() && paths.contains(one.path())))
         .map(Map.Entry::getKey)
         .findFirst()
         .orElse(passages.lastKey());

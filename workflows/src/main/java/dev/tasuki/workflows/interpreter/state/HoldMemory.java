@@ -44,17 +44,16 @@ public final class HoldMemory {
   /** Keeps the revision, so that a command which a responder is just sending still counts. */
   public void reword(Text why) {
     hold =
-        hold.map(
-            it ->
-                new Hold(
-                    it.revision(),
-                    it.kind(),
-                    it.code(),
-                    why.english(),
-                    it.unknown(),
-                    it.ways(),
-                    it.since(),
-                    why));
+        hold.map(it ->
+            new Hold(
+                it.revision(),
+                it.kind(),
+                it.code(),
+                why.english(),
+                it.unknown(),
+                it.ways(),
+                it.since(),
+                why));
   }
 
   public void close() {

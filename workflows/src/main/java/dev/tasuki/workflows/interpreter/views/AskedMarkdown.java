@@ -93,14 +93,13 @@ record AskedMarkdown(RunView view, Locale language, ZoneId zone) {
     HeldCard card = HeldCard.of(view, held, language, this::local);
     String ways =
         card.ways().stream()
-            .map(
-                way ->
-                    item(0)
-                        + code(command(held, way.word()))
-                        + ' '
-                        + (way.word().equals("abort")
-                            ? way.meaning()
-                            : escape(way.meaningWithPreview())))
+            .map(way ->
+                item(0)
+                    + code(command(held, way.word()))
+                    + ' '
+                    + (way.word().equals("abort")
+                        ? way.meaning()
+                        : escape(way.meaningWithPreview())))
             .collect(Collectors.joining("\n"));
     return List.of(
         Text.of("temporal-ui.run.held", escape(card.headline())).in(language),

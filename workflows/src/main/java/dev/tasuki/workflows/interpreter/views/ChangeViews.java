@@ -86,13 +86,12 @@ record ChangeViews(Run run) {
     List<ChangeTry> tries =
         all.stream()
             .skip(Math.max(0, all.size() - MOST_TRIES))
-            .map(
-                it ->
-                    new ChangeTry(
-                        it.sent().at(),
-                        place(node, it.values().input()),
-                        word(it.sent().outcome(), running && it.equals(all.getLast())),
-                        it.undo()))
+            .map(it ->
+                new ChangeTry(
+                    it.sent().at(),
+                    place(node, it.values().input()),
+                    word(it.sent().outcome(), running && it.equals(all.getLast())),
+                    it.undo()))
             .toList();
     return of(node, change.undo(), tries);
   }
@@ -161,11 +160,7 @@ record ChangeViews(Run run) {
         .approval()
         .flatMap(it -> run.gate(run.tree.node(it.gate())).standing(it.revision()))
         .map(StandingProof::grantors)
-        .orElseGet(
-            () ->
-                run.decisions(node).stream()
-                    .map(it -> it.body().person().name())
-                    .distinct()
-                    .toList());
+        .orElseGet(() ->
+            run.decisions(node).stream().map(it -> it.body().person().name()).distinct().toList());
   }
 }

@@ -61,11 +61,10 @@ final class CleanUps {
   /** The actions among these steps and inside them, without those of skipped groups. */
   private Stream<Node> actions(List<Node> nodes) {
     return nodes.stream()
-        .flatMap(
-            node ->
-                node.step instanceof Step.Action
-                    ? Stream.of(node)
-                    : state(node) == StepState.SKIPPED ? Stream.empty() : actions(node.children));
+        .flatMap(node ->
+            node.step instanceof Step.Action
+                ? Stream.of(node)
+                : state(node) == StepState.SKIPPED ? Stream.empty() : actions(node.children));
   }
 
   private StepState state(Node node) {

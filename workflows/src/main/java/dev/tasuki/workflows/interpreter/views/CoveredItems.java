@@ -95,14 +95,13 @@ final class CoveredItems {
   private void add(Node item, String path, Map<String, Object> shown) {
     SortedMap<String, String> own = values.computeIfAbsent(item, _ -> new TreeMap<>());
     String step = path.substring(item.path.length() + 1);
-    shown.forEach(
-        (name, value) -> {
-          if (value instanceof Map<?, ?> parts) {
-            parts.forEach((part, one) -> own.put(step + "/" + name + " " + part, written(one)));
-          } else {
-            own.put(step + " " + name, written(value));
-          }
-        });
+    shown.forEach((name, value) -> {
+      if (value instanceof Map<?, ?> parts) {
+        parts.forEach((part, one) -> own.put(step + "/" + name + " " + part, written(one)));
+      } else {
+        own.put(step + " " + name, written(value));
+      }
+    });
   }
 
   private static String written(Object value) {
@@ -113,9 +112,8 @@ final class CoveredItems {
     values.values().stream().findFirst().ifPresent(first -> constants.putAll(first));
     values
         .values()
-        .forEach(
-            own ->
-                constants.entrySet().removeIf(it -> !it.getValue().equals(own.get(it.getKey()))));
+        .forEach(own ->
+            constants.entrySet().removeIf(it -> !it.getValue().equals(own.get(it.getKey()))));
     Map<Map<String, String>, List<Node>> byShape = new LinkedHashMap<>();
     values
         .keySet()
@@ -127,11 +125,10 @@ final class CoveredItems {
   private Map<String, String> shape(Node item) {
     Map<String, String> shape =
         new TreeMap<>(values.getOrDefault(item, Collections.emptySortedMap()));
-    shape.replaceAll(
-        (name, value) ->
-            constants.containsKey(name) || value.length() > LONGEST_COMPARED
-                ? value
-                : names.without(item, value));
+    shape.replaceAll((name, value) ->
+        constants.containsKey(name) || value.length() > LONGEST_COMPARED
+            ? value
+            : names.without(item, value));
     return shape;
   }
 
@@ -185,9 +182,8 @@ final class CoveredItems {
         written.tolerated(loop.children.size()),
         uncounted(),
         shown.stream()
-            .map(
-                group ->
-                    LoopViews.group(run, ItemState.WAITING, group, differences(group.getFirst())))
+            .map(group ->
+                LoopViews.group(run, ItemState.WAITING, group, differences(group.getFirst())))
             .toList(),
         only.isPresent() ? 0 : values.size() - shown.stream().mapToInt(List::size).sum(),
         earlier.english(),
@@ -197,10 +193,9 @@ final class CoveredItems {
   private List<String> uncounted() {
     return loop.withInner().stream()
         .filter(it -> it.step.head().onFailure() == OnFailure.CONTINUE)
-        .filter(
-            it ->
-                it.step instanceof Step.Run
-                    || (run.tree.approvable(it) && !run.facts(it).onlyNotifies()))
+        .filter(it ->
+            it.step instanceof Step.Run
+                || (run.tree.approvable(it) && !run.facts(it).onlyNotifies()))
         .map(it -> it.step.name())
         .distinct()
         .toList();

@@ -57,10 +57,9 @@ final class Fold {
     Set<Node> loops = new LinkedHashSet<>();
     latestFailures.forEach(it -> loops.add(it.items().getLast().around().orElseThrow()));
     held.stream()
-        .filter(
-            it ->
-                run.step(it).holds.current().orElseThrow().kind() != Hold.Kind.STEP
-                    || loops.stream().noneMatch(it::inside))
+        .filter(it ->
+            run.step(it).holds.current().orElseThrow().kind() != Hold.Kind.STEP
+                || loops.stream().noneMatch(it::inside))
         .filter(it -> it.outwards().stream().anyMatch(LoopItems::areMany))
         .sorted(Comparator.comparing(it -> !run.step(it).tries.unknown()))
         .limit(UNCERTAIN_HOLDS)
@@ -117,10 +116,7 @@ final class Fold {
   boolean shows(Node node) {
     return !hides
         || node.outwards().stream()
-            .noneMatch(
-                it ->
-                    it.item()
-                        && !shown.contains(it)
-                        && LoopItems.areMany(it.around().orElseThrow()));
+            .noneMatch(it ->
+                it.item() && !shown.contains(it) && LoopItems.areMany(it.around().orElseThrow()));
   }
 }

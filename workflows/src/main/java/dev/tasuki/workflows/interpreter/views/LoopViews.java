@@ -60,12 +60,11 @@ final class LoopViews {
           .add(item.item());
     }
     List<ItemGroup> groups = new ArrayList<>();
-    alike.forEach(
-        (state, byDetail) ->
-            byDetail.entrySet().stream()
-                .sorted(Comparator.comparingInt(it -> -it.getValue().size()))
-                .limit(GROUPS_OF_A_STATE)
-                .forEach(it -> groups.add(progress(state, it.getValue(), it.getKey(), states))));
+    alike.forEach((state, byDetail) ->
+        byDetail.entrySet().stream()
+            .sorted(Comparator.comparingInt(it -> -it.getValue().size()))
+            .limit(GROUPS_OF_A_STATE)
+            .forEach(it -> groups.add(progress(state, it.getValue(), it.getKey(), states))));
     List<ItemStates.Standing> listed =
         selection.page() < 1
             ? List.of()
@@ -81,13 +80,12 @@ final class LoopViews {
         groups,
         listed.stream()
             .limit(ItemSelection.ITEMS_OF_A_PAGE)
-            .map(
-                it ->
-                    row(
-                        it,
-                        it.state() == ItemState.WAITING
-                            ? particulars.apply(it.item())
-                            : states.detail(it)))
+            .map(it ->
+                row(
+                    it,
+                    it.state() == ItemState.WAITING
+                        ? particulars.apply(it.item())
+                        : states.detail(it)))
             .toList(),
         listed.size() > ItemSelection.ITEMS_OF_A_PAGE);
   }
@@ -107,11 +105,10 @@ final class LoopViews {
     Text detail = states.detail(item);
     return detail.isEmpty()
         ? detail
-        : detail.rewritten(
-            text ->
-                names
-                    .computeIfAbsent(loop.children.getFirst(), _ -> new ItemNames(run, loop))
-                    .without(item.item(), text));
+        : detail.rewritten(text ->
+            names
+                .computeIfAbsent(loop.children.getFirst(), _ -> new ItemNames(run, loop))
+                .without(item.item(), text));
   }
 
   private LoopItem row(ItemStates.Standing item, Text detail) {

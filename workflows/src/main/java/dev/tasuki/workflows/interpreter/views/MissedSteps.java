@@ -36,12 +36,11 @@ record MissedSteps(Run run, ItemStates states) {
       }
     }
     List<Text> parts = new ArrayList<>();
-    byLoop.forEach(
-        (node, missed) ->
-            parts.add(
-                node.step instanceof Step.Loop && !node.children.isEmpty()
-                    ? ofLoop(node, missed)
-                    : why(node, node)));
+    byLoop.forEach((node, missed) ->
+        parts.add(
+            node.step instanceof Step.Loop && !node.children.isEmpty()
+                ? ofLoop(node, missed)
+                : why(node, node)));
     return parts.isEmpty()
         ? Optional.empty()
         : Optional.of(Text.sentences(ShortList.ofTexts(parts, MOST_NAMED)));

@@ -54,11 +54,10 @@ final class RequestViews {
     for (Whole whole : open) {
       for (CoveredItems items : whole.loops) {
         if (items.loop.items().stream()
-            .allMatch(
-                it ->
-                    samples.contains(it)
-                        || !LoopItems.areMany(it.around().orElseThrow())
-                        || whole.loops.stream().noneMatch(outer -> outer.covers(it)))) {
+            .allMatch(it ->
+                samples.contains(it)
+                    || !LoopItems.areMany(it.around().orElseThrow())
+                    || whole.loops.stream().noneMatch(outer -> outer.covers(it)))) {
           samples.addAll(items.samples());
         }
       }

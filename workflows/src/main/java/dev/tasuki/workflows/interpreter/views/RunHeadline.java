@@ -59,9 +59,8 @@ record RunHeadline(Run run) {
   private Optional<StepMemory> stopped() {
     return run.memory.steps.values().stream()
         .filter(step -> step.phase() instanceof StepPhase.Switched)
-        .filter(
-            step ->
-                step.time.standstill().filter(by -> by.kind() == Standstill.Kind.PAUSE).isPresent())
+        .filter(step ->
+            step.time.standstill().filter(by -> by.kind() == Standstill.Kind.PAUSE).isPresent())
         .findFirst();
   }
 

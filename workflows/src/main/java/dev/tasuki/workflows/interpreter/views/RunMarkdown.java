@@ -138,9 +138,8 @@ public final class RunMarkdown {
     String where =
         console
             .run(view.id())
-            .map(
-                page ->
-                    Text.of("temporal-ui.run.output.link", page + "/output", command).in(language))
+            .map(page ->
+                Text.of("temporal-ui.run.output.link", page + "/output", command).in(language))
             .orElse(command);
     text.append(Text.of("temporal-ui.run.output", where).in(language)).append("\n\n");
   }

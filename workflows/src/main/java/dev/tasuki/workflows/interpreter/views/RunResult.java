@@ -49,11 +49,10 @@ public record RunResult(Text message, Optional<String> caveat) {
       Optional<Text> missed = new MissedSteps(run).inWords();
       return new RunResult(
           missed
-              .map(
-                  it ->
-                      run.memory.outputs.isPresent()
-                          ? Text.of("result.sentence", it)
-                          : remarked(said, it))
+              .map(it ->
+                  run.memory.outputs.isPresent()
+                      ? Text.of("result.sentence", it)
+                      : remarked(said, it))
               .orElse(said),
           missed.map(_ -> RunState.INCOMPLETE));
     }
@@ -126,16 +125,13 @@ public record RunResult(Text message, Optional<String> caveat) {
   private static boolean hasFailedCheck(Run run) {
     boolean found =
         run.tree.body().stream()
-            .anyMatch(
-                node ->
-                    node.step instanceof Step.Assert check
-                        && check.head().onFailure() != OnFailure.CONTINUE
-                        && run.step(node).state() == StepState.FAILED
-                        && StepBindings.read(check.condition()).stream()
-                            .anyMatch(
-                                it ->
-                                    Stream.of("steps", "vars", "state", "failure")
-                                        .anyMatch(it::isOf)));
+            .anyMatch(node ->
+                node.step instanceof Step.Assert check
+                    && check.head().onFailure() != OnFailure.CONTINUE
+                    && run.step(node).state() == StepState.FAILED
+                    && StepBindings.read(check.condition()).stream()
+                        .anyMatch(it ->
+                            Stream.of("steps", "vars", "state", "failure").anyMatch(it::isOf)));
     return found
         && (!ofSystems(run).isEmpty()
             || run.tree.outline().placedSteps().stream()

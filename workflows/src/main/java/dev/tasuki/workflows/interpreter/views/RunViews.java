@@ -95,15 +95,14 @@ public final class RunViews {
    */
   public OpenItems unseen(Predicate<String> isNew) {
     List<OpenApproval> approvals = new ArrayList<>();
-    run.memory.gates.forEach(
-        (path, gate) -> {
-          if (gate.state == GateMemory.State.OPEN
-              && isNew.test("question " + path + " " + gate.revision)) {
-            requests.open().stream()
-                .filter(it -> it.request().gate().equals(path))
-                .forEach(it -> approvals.add(requests.shown(it, Fold.none(run), List.of())));
-          }
-        });
+    run.memory.gates.forEach((path, gate) -> {
+      if (gate.state == GateMemory.State.OPEN
+          && isNew.test("question " + path + " " + gate.revision)) {
+        requests.open().stream()
+            .filter(it -> it.request().gate().equals(path))
+            .forEach(it -> approvals.add(requests.shown(it, Fold.none(run), List.of())));
+      }
+    });
     List<HeldStep> held =
         heldSteps.shown(it -> isNew.test("hold " + it.path + " " + run.step(it).holds.count()));
     List<OpenForm> asked =
@@ -138,21 +137,19 @@ public final class RunViews {
     }
     return run.tree
         .find(selection.item())
-        .or(
-            () ->
-                run.tree.body().stream()
-                    .filter(it -> it.item() && run.templates.itemName(it).equals(selection.item()))
-                    // Several loops may go over the same hosts.
-                    .min(Comparator.comparing(it -> run.step(it).over())))
-        .map(
-            focus ->
-                view(
-                    asked,
-                    focus.outwards().stream().anyMatch(Node::item)
-                        ? Fold.around(run, List.of(focus), true)
-                        : summary(asked),
-                    focus.outwards(),
-                    selection));
+        .or(() ->
+            run.tree.body().stream()
+                .filter(it -> it.item() && run.templates.itemName(it).equals(selection.item()))
+                // Several loops may go over the same hosts.
+                .min(Comparator.comparing(it -> run.step(it).over())))
+        .map(focus ->
+            view(
+                asked,
+                focus.outwards().stream().anyMatch(Node::item)
+                    ? Fold.around(run, List.of(focus), true)
+                    : summary(asked),
+                focus.outwards(),
+                selection));
   }
 
   /**
@@ -184,10 +181,8 @@ public final class RunViews {
     ItemStates states = new ItemStates(run);
     return view.withLoops(
         fold.loops.stream()
-            .map(
-                loop ->
-                    loops.of(
-                        loop, states, selection, item -> RequestViews.particulars(asked, item)))
+            .map(loop ->
+                loops.of(loop, states, selection, item -> RequestViews.particulars(asked, item)))
             .toList(),
         Optional.of(fold).filter(Fold::hidesAny).map(_ -> leftOut(view, asked, fold)));
   }
@@ -199,10 +194,9 @@ public final class RunViews {
     int undoable =
         (int)
             hidden.stream()
-                .filter(
-                    it ->
-                        (it.undo() == UndoState.REGISTERED || it.undo() == UndoState.RUNNING)
-                            && !(it.node().step instanceof Step.Run))
+                .filter(it ->
+                    (it.undo() == UndoState.REGISTERED || it.undo() == UndoState.RUNNING)
+                        && !(it.node().step instanceof Step.Run))
                 .count();
     int covered =
         asked.stream().mapToInt(RequestViews.Whole::size).sum()
@@ -268,10 +262,8 @@ public final class RunViews {
 
   private List<RunLock> locks() {
     List<RunLock> locks = new ArrayList<>();
-    run.memory.locks.forEach(
-        (key, lock) ->
-            locks.add(
-                new RunLock(key, lock.held, lock.owner, lock.since, lock.holder, lock.place)));
+    run.memory.locks.forEach((key, lock) ->
+        locks.add(new RunLock(key, lock.held, lock.owner, lock.since, lock.holder, lock.place)));
     return locks;
   }
 

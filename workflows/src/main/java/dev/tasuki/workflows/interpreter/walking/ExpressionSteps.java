@@ -76,11 +76,10 @@ final class ExpressionSteps {
       String written = Expressions.report(finish.message(), run.scope.of(node));
       String said =
           offer
-              .map(
-                  it ->
-                      (inLanguageOf(finish, it.note()) + " " + written.strip())
-                          .strip()
-                          .replace("。 ", "。"))
+              .map(it ->
+                  (inLanguageOf(finish, it.note()) + " " + written.strip())
+                      .strip()
+                      .replace("。 ", "。"))
               .orElse(written);
       Text message =
           finish.finding().isPresent()

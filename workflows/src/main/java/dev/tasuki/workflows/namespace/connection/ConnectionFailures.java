@@ -51,16 +51,13 @@ public final class ConnectionFailures {
     Throwable cause = status.getCause();
     Optional<Explanation> found =
         ofWebServer(status)
-            .or(
-                () ->
-                    switch (status.getCode()) {
-                      case PERMISSION_DENIED, UNAUTHENTICATED -> Optional.of(denied());
-                      case UNAVAILABLE, UNKNOWN, INTERNAL ->
-                          cause == null
-                              ? Optional.empty()
-                              : ofCauses(Throwables.getCausalChain(cause));
-                      default -> Optional.<Explanation>empty();
-                    });
+            .or(() ->
+                switch (status.getCode()) {
+                  case PERMISSION_DENIED, UNAUTHENTICATED -> Optional.of(denied());
+                  case UNAVAILABLE, UNKNOWN, INTERNAL ->
+                      cause == null ? Optional.empty() : ofCauses(Throwables.getCausalChain(cause));
+                  default -> Optional.<Explanation>empty();
+                });
     if (found.isEmpty()) {
       return status;
     }
@@ -93,57 +90,47 @@ public final class ConnectionFailures {
             .access()
             .tls()
             .flatMap(Tls::client)
-            .map(
-                own ->
-                    new Explanation(
-                        Text.of(
-                            "temporal.web-server.certificate",
-                            place.address(),
-                            code,
-                            own.certificate().where()),
-                        Text.of("temporal.certificate-refused.fix")))
-            .orElseGet(
-                () ->
-                    new Explanation(
-                        Text.of("temporal.web-server", place.address(), code),
-                        Text.of("temporal.certificate-needed.fix"))));
+            .map(own ->
+                new Explanation(
+                    Text.of(
+                        "temporal.web-server.certificate",
+                        place.address(),
+                        code,
+                        own.certificate().where()),
+                    Text.of("temporal.certificate-refused.fix")))
+            .orElseGet(() ->
+                new Explanation(
+                    Text.of("temporal.web-server", place.address(), code),
+                    Text.of("temporal.certificate-needed.fix"))));
   }
 
   private Explanation denied() {
     return place
         .access()
         .apiKey()
-        .map(
-            key ->
-                new Explanation(
-                    Text.of(
-                        "temporal.api-key-refused",
-                        place.address(),
-                        key.where(),
-                        place.namespace()),
-                    Text.of("temporal.api-key-refused.fix")))
-        .orElseGet(
-            () ->
-                new Explanation(
-                    Text.of("temporal.denied", place.address(), place.namespace()),
-                    Text.of("temporal.denied.fix", place.namespace())));
+        .map(key ->
+            new Explanation(
+                Text.of(
+                    "temporal.api-key-refused", place.address(), key.where(), place.namespace()),
+                Text.of("temporal.api-key-refused.fix")))
+        .orElseGet(() ->
+            new Explanation(
+                Text.of("temporal.denied", place.address(), place.namespace()),
+                Text.of("temporal.denied.fix", place.namespace())));
   }
 
   private Optional<Explanation> ofCauses(List<Throwable> causes) {
     return first(causes, RunbookException.class)
-        .map(
-            ours ->
-                new Explanation(
-                    Text.of("temporal.cannot-connect", place.address(), ours.text()),
-                    Text.of("temporal.cannot-connect.fix")))
-        .or(
-            () ->
-                first(causes, HttpProxyConnectException.class)
-                    .map(
-                        refusal ->
-                            new Explanation(
-                                Text.of("temporal.proxy", place.address(), httpStatus(refusal)),
-                                Text.of("temporal.proxy.fix"))))
+        .map(ours ->
+            new Explanation(
+                Text.of("temporal.cannot-connect", place.address(), ours.text()),
+                Text.of("temporal.cannot-connect.fix")))
+        .or(() ->
+            first(causes, HttpProxyConnectException.class)
+                .map(refusal ->
+                    new Explanation(
+                        Text.of("temporal.proxy", place.address(), httpStatus(refusal)),
+                        Text.of("temporal.proxy.fix"))))
         .or(() -> place.access().tls().flatMap(tls -> ofHandshake(tls, causes)));
   }
 
@@ -181,20 +168,18 @@ public final class ConnectionFailures {
 
   private Explanation refusedBy(Tls tls, Text alert) {
     return tls.client()
-        .map(
-            own ->
-                new Explanation(
-                    Text.of(
-                        "temporal.certificate-refused",
-                        place.address(),
-                        own.certificate().where(),
-                        alert),
-                    Text.of("temporal.certificate-refused.fix")))
-        .orElseGet(
-            () ->
-                new Explanation(
-                    Text.of("temporal.certificate-needed", place.address(), alert),
-                    Text.of("temporal.certificate-needed.fix")));
+        .map(own ->
+            new Explanation(
+                Text.of(
+                    "temporal.certificate-refused",
+                    place.address(),
+                    own.certificate().where(),
+                    alert),
+                Text.of("temporal.certificate-refused.fix")))
+        .orElseGet(() ->
+            new Explanation(
+                Text.of("temporal.certificate-needed", place.address(), alert),
+                Text.of("temporal.certificate-needed.fix")));
   }
 
   private static Text outside(String words) {

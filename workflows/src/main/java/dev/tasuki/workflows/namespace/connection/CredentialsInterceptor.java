@@ -98,12 +98,11 @@ final class CredentialsInterceptor implements ClientInterceptor {
       tls.ifPresent(ReloadedTls::check);
       headers
           .current()
-          .forEach(
-              (name, value) -> {
-                Metadata.Key<String> key = Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
-                sent.discardAll(key);
-                sent.put(key, value);
-              });
+          .forEach((name, value) -> {
+            Metadata.Key<String> key = Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
+            sent.discardAll(key);
+            sent.put(key, value);
+          });
     } catch (RunbookException e) {
       throw failures.explained(Status.UNAVAILABLE.withCause(e)).asException();
     }

@@ -58,13 +58,12 @@ public final class TemporalConnection {
         WorkflowServiceStubsOptions.newBuilder()
             .setTarget(place.address())
             .addGrpcClientInterceptor(new CredentialsInterceptor(place, tls, secrets, clock))
-            .setChannelInitializer(
-                channel -> {
-                  settings.flatMap(Tls::serverName).ifPresent(channel::overrideAuthority);
-                  if (outbound.choosesProxy()) {
-                    channel.proxyDetector(target -> throughProxy(target, outbound));
-                  }
-                });
+            .setChannelInitializer(channel -> {
+              settings.flatMap(Tls::serverName).ifPresent(channel::overrideAuthority);
+              if (outbound.choosesProxy()) {
+                channel.proxyDetector(target -> throughProxy(target, outbound));
+              }
+            });
     tls.ifPresent(options::setSslContext);
     if (Hosts.isLoopback(place.address().replaceFirst(":\\d+$", ""))) {
       // Without a network in between, compressing each call only costs both sides time.
@@ -91,11 +90,10 @@ public final class TemporalConnection {
                       InetAddress.getByName(proxy.get().host()), proxy.get().port()));
       outbound
           .proxyLogin()
-          .ifPresent(
-              login ->
-                  address
-                      .setUsername(login.getUserName())
-                      .setPassword(new String(login.getPassword())));
+          .ifPresent(login ->
+              address
+                  .setUsername(login.getUserName())
+                  .setPassword(new String(login.getPassword())));
       return address.build();
     } catch (RunbookException e) {
       // Any other kind of exception would break the channel for good.

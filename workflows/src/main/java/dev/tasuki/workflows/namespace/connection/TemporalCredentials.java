@@ -33,35 +33,30 @@ public final class TemporalCredentials {
     access
         .tls()
         .flatMap(Tls::client)
-        .ifPresent(
-            own -> {
-              String where = own.certificate().where();
-              X509Certificate first =
-                  Pem.certificates(own.certificate().read(secrets), where).getFirst();
-              if (Pem.keyOf(first, own.key().read(secrets), own.key().where()).isEmpty()) {
-                throw Pem.unusable(Text.of("temporal.other-key", own.key().where(), where));
-              }
-              all.add(Expiry.of("temporal.tls", Text.of("expiry.certificate", where), first));
-            });
+        .ifPresent(own -> {
+          String where = own.certificate().where();
+          X509Certificate first =
+              Pem.certificates(own.certificate().read(secrets), where).getFirst();
+          if (Pem.keyOf(first, own.key().read(secrets), own.key().where()).isEmpty()) {
+            throw Pem.unusable(Text.of("temporal.other-key", own.key().where(), where));
+          }
+          all.add(Expiry.of("temporal.tls", Text.of("expiry.certificate", where), first));
+        });
     // A bundle may keep an authority that has been replaced.
     access
         .tls()
         .flatMap(Tls::authority)
-        .flatMap(
-            own ->
-                Pem.certificates(own.read(secrets), own.where()).stream()
-                    .max(Comparator.comparing(X509Certificate::getNotAfter))
-                    .map(
-                        last ->
-                            Expiry.of(
-                                "temporal.tls", Text.of("expiry.certificate", own.where()), last)))
+        .flatMap(own ->
+            Pem.certificates(own.read(secrets), own.where()).stream()
+                .max(Comparator.comparing(X509Certificate::getNotAfter))
+                .map(last ->
+                    Expiry.of("temporal.tls", Text.of("expiry.certificate", own.where()), last)))
         .ifPresent(all::add);
     access
         .apiKey()
-        .flatMap(
-            key ->
-                Expiry.ofToken(
-                    "temporal.api-key", Text.of("expiry.token-in", key.where()), key.read(secrets)))
+        .flatMap(key ->
+            Expiry.ofToken(
+                "temporal.api-key", Text.of("expiry.token-in", key.where()), key.read(secrets)))
         .ifPresent(all::add);
     return all;
   }

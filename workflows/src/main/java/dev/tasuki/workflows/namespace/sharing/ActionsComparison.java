@@ -66,18 +66,17 @@ record ActionsComparison(
     String here = version(own, entry);
     byVersion.remove(here);
     return byVersion.entrySet().stream()
-        .map(
-            there ->
-                Diagnosis.degraded(
-                    PART,
-                    Text.of(
-                            "checkup.actions.differ",
-                            subject(entry),
-                            here,
-                            there.getKey(),
-                            names.apply(there.getValue()))
-                        .in(language),
-                    Text.of("checkup.actions.differ.fix").in(language)))
+        .map(there ->
+            Diagnosis.degraded(
+                PART,
+                Text.of(
+                        "checkup.actions.differ",
+                        subject(entry),
+                        here,
+                        there.getKey(),
+                        names.apply(there.getValue()))
+                    .in(language),
+                Text.of("checkup.actions.differ.fix").in(language)))
         .toList();
   }
 

@@ -67,12 +67,11 @@ record ActionsReport(String process, SortedMap<String, String> digests, Set<Stri
             ? jar.digest()
             : Json.digest(
                 actions.stream()
-                    .map(
-                        action ->
-                            List.of(
-                                action.name(),
-                                action.implementation(),
-                                action.contract().facts(new TreeMap<>())))
+                    .map(action ->
+                        List.of(
+                            action.name(),
+                            action.implementation(),
+                            action.contract().facts(new TreeMap<>())))
                     .toList());
     return digest.substring("sha256:".length()).substring(0, DIGITS);
   }
@@ -101,9 +100,8 @@ record ActionsReport(String process, SortedMap<String, String> digests, Set<Stri
 
   String text() {
     StringBuilder text = new StringBuilder(FORMAT + process);
-    digests.forEach(
-        (name, digest) ->
-            text.append(" " + name + "=" + digest + (failing.contains(name) ? "!" : "")));
+    digests.forEach((name, digest) ->
+        text.append(" " + name + "=" + digest + (failing.contains(name) ? "!" : "")));
     return text.toString();
   }
 }

@@ -48,16 +48,14 @@ final class SharedKeys {
   static Sharing journal(Optional<JournalSettings> journal) {
     return new Used(
         () ->
-            journal.flatMap(
-                at ->
-                    at.signing()
-                        .map(key -> ofPublicKey("", at.verifying().getOrDefault(key.id(), "")))),
+            journal.flatMap(at ->
+                at.signing()
+                    .map(key -> ofPublicKey("", at.verifying().getOrDefault(key.id(), "")))),
         other ->
             journal.stream()
-                .allMatch(
-                    at ->
-                        at.verifying().values().stream()
-                            .anyMatch(key -> ofPublicKey("", key).equals(other))));
+                .allMatch(at ->
+                    at.verifying().values().stream()
+                        .anyMatch(key -> ofPublicKey("", key).equals(other))));
   }
 
   /** A process without history keys reads what is not encrypted, as while they are switched on. */
@@ -65,16 +63,14 @@ final class SharedKeys {
     return new Used(
         () ->
             keys.get()
-                .map(
-                    all ->
-                        SharedRules.digest(all.current().name()) + (all.encrypt() ? ENCRYPTS : "")),
+                .map(all ->
+                    SharedRules.digest(all.current().name()) + (all.encrypt() ? ENCRYPTS : "")),
         other ->
             keys.get()
-                .map(
-                    all ->
-                        all.known().stream()
-                            .filter(key -> key.provesAt(clock.instant()))
-                            .anyMatch(key -> other.startsWith(SharedRules.digest(key.name()))))
+                .map(all ->
+                    all.known().stream()
+                        .filter(key -> key.provesAt(clock.instant()))
+                        .anyMatch(key -> other.startsWith(SharedRules.digest(key.name()))))
                 .orElseGet(() -> !other.endsWith(ENCRYPTS)));
   }
 

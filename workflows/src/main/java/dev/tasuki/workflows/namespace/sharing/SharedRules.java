@@ -45,9 +45,8 @@ final class SharedRules {
   private static List<?> schedule(OnCallSchedule one) {
     List<Object> fields = new ArrayList<>(terms(one));
     one.rotation()
-        .ifPresent(
-            it ->
-                fields.add(List.of(it.members(), it.from() + " " + it.handsOverOn(), it.weeks())));
+        .ifPresent(it ->
+            fields.add(List.of(it.members(), it.from() + " " + it.handsOverOn(), it.weeks())));
     one.pagerDuty().ifPresent(it -> fields.add(it.id()));
     fields.addAll(set(one.mayTake()));
     return fields;
@@ -72,24 +71,21 @@ final class SharedRules {
   static Sharing gates(Policy policy) {
     return of(
         policy.gates().stream()
-            .map(
-                rule ->
-                    List.of(
-                        set(rule.risks()),
-                        set(rule.environments()),
-                        set(rule.severities()),
-                        set(rule.approvers()),
-                        rule.number(),
-                        rule.each(),
-                        rule.expires().toSeconds(),
-                        rule.validFor().toSeconds()))
+            .map(rule ->
+                List.of(
+                    set(rule.risks()),
+                    set(rule.environments()),
+                    set(rule.severities()),
+                    set(rule.approvers()),
+                    rule.number(),
+                    rule.each(),
+                    rule.expires().toSeconds(),
+                    rule.validFor().toSeconds()))
             .toList(),
         policy.breakGlass().stream().map(it -> List.of(it.group(), it.review())).toList(),
         policy.containFirst().stream()
-            .map(
-                it ->
-                    List.of(
-                        set(it.actions()), set(it.undoes()), it.review(), it.within().toSeconds()))
+            .map(it ->
+                List.of(set(it.actions()), set(it.undoes()), it.review(), it.within().toSeconds()))
             .toList());
   }
 

@@ -197,21 +197,20 @@ public final class SharingCheckup implements Checkup {
     Map<SharedSetting, String> uses = new EnumMap<>(SharedSetting.class);
     Map<SharedSetting, String> lacks = new EnumMap<>(SharedSetting.class);
     List<Diagnosis> found = new ArrayList<>();
-    settings.forEach(
-        (setting, own) -> {
-          try {
-            found.addAll(compare(setting, own, others.values(), lacks));
-            if (process.isPresent()) {
-              own.fingerprint().ifPresent(used -> uses.put(setting, used));
-            }
-          } catch (IOException | RunbookException e) {
-            found.add(
-                Diagnosis.unknown(
-                    PART,
-                    Text.of("checkup.shared.unread", setting.key).in(language),
-                    Text.of("checkup.shared.unread.fix").in(language)));
-          }
-        });
+    settings.forEach((setting, own) -> {
+      try {
+        found.addAll(compare(setting, own, others.values(), lacks));
+        if (process.isPresent()) {
+          own.fingerprint().ifPresent(used -> uses.put(setting, used));
+        }
+      } catch (IOException | RunbookException e) {
+        found.add(
+            Diagnosis.unknown(
+                PART,
+                Text.of("checkup.shared.unread", setting.key).in(language),
+                Text.of("checkup.shared.unread.fix").in(language)));
+      }
+    });
     ActionsReport ofActions =
         ActionsReport.of(process.orElse(""), actions.all(), failingPlugins.get());
     process.ifPresent(_ -> reports.post(ofActions.text()));

@@ -181,12 +181,11 @@ final class SwitchesClient {
     ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     try (Context.CancellableContext bounded =
         Context.current().withDeadlineAfter(UPDATE_SECONDS, TimeUnit.SECONDS, timer)) {
-      bounded.run(
-          () ->
-              client
-                  .newUntypedWorkflowStub(SwitchesWorkflow.ID)
-                  .startUpdate(options, argument)
-                  .getResult());
+      bounded.run(() ->
+          client
+              .newUntypedWorkflowStub(SwitchesWorkflow.ID)
+              .startUpdate(options, argument)
+              .getResult());
     } finally {
       timer.shutdownNow();
     }

@@ -125,11 +125,10 @@ public final class RunMemo {
     start.bundle().ifPresent(bundle -> memo.put(BUNDLE, bundle));
     start
         .alert()
-        .ifPresent(
-            alert -> {
-              memo.put(ALERT, Json.digestOfText(alert.identity()));
-              memo.put(ALERT_SINCE, alert.since().toString());
-            });
+        .ifPresent(alert -> {
+          memo.put(ALERT, Json.digestOfText(alert.identity()));
+          memo.put(ALERT_SINCE, alert.since().toString());
+        });
     String measure =
         Text.literal(measure(runbook, start)).oneLine().cut(MEASURE_CHARACTERS).english();
     if (!measure.isBlank()) {
@@ -143,12 +142,11 @@ public final class RunMemo {
     return Text.literal(
             runbook.parameters().stream()
                 .filter(one -> one.required() || one.name().equals("workload"))
-                .map(
-                    one ->
-                        start.parameters().get(one.name()) instanceof String value
-                                && value.length() <= LONGEST_NAME
-                            ? value
-                            : "")
+                .map(one ->
+                    start.parameters().get(one.name()) instanceof String value
+                            && value.length() <= LONGEST_NAME
+                        ? value
+                        : "")
                 .filter(value -> !value.isEmpty())
                 .limit(3)
                 .collect(Collectors.joining(" ")))

@@ -299,9 +299,8 @@ final class ClosingAndReportTest {
     rubbish.put(new ActionItemDone(-1, ""), "no action item -1");
     rubbish.put(new Aware("rain", Optional.empty(), ""), "personal-data");
     rubbish.put(new SetPhase(IncidentPhase.CLOSED, ""), "to close an incident");
-    rubbish.forEach(
-        (command, why) ->
-            assertThatThrownBy(() -> night.say(HANAKO, command)).hasMessageContaining(why));
+    rubbish.forEach((command, why) ->
+        assertThatThrownBy(() -> night.say(HANAKO, command)).hasMessageContaining(why));
     assertThat(night.view().revision()).isEqualTo(before);
   }
 

@@ -352,9 +352,8 @@ final class PagingAndCommandTest {
     assertThat(openedBy(RUN, SEV2).view().log())
         .filteredOn(entry -> entry.kind() == IncidentEntry.Kind.REACHED)
         .isNotEmpty()
-        .allSatisfy(
-            entry ->
-                assertThat(Json.tree(entry))
-                    .containsOnlyKeys("number", "at", "kind", "by", "subject", "text"));
+        .allSatisfy(entry ->
+            assertThat(Json.tree(entry))
+                .containsOnlyKeys("number", "at", "kind", "by", "subject", "text"));
   }
 }

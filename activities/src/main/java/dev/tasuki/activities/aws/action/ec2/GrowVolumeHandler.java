@@ -98,11 +98,8 @@ public final class GrowVolumeHandler extends AwsHandler<Input, Output> {
                 () ->
                     modification(id, step)
                         .filter(enough)
-                        .filter(
-                            one ->
-                                made
-                                    || !last.map(AwsAnswer::fields)
-                                        .equals(Optional.of(one.fields())))
+                        .filter(one ->
+                            made || !last.map(AwsAnswer::fields).equals(Optional.of(one.fields())))
                         .filter(GrowVolumeHandler::usable));
           }
           return step.outcome(
@@ -134,10 +131,9 @@ public final class GrowVolumeHandler extends AwsHandler<Input, Output> {
     return step.find(
             AwsCall.of("ec2", "DescribeVolumesModifications", Map.of("volumeIds", List.of(id))),
             "InvalidVolumeModification.NotFound")
-        .flatMap(
-            answer ->
-                answer.items("volumesModifications").stream()
-                    .max(Comparator.comparing(one -> one.text("startTime"))));
+        .flatMap(answer ->
+            answer.items("volumesModifications").stream()
+                .max(Comparator.comparing(one -> one.text("startTime"))));
   }
 
   private static boolean usable(AwsAnswer modification) {

@@ -121,9 +121,8 @@ public final class IsolateInstanceHandler extends AwsHandler<Input, Output>
     if (AwsTags.read(instance, "tags").containsKey("aws:autoscaling:groupName")) {
       effects.add(Text.of("isolate.auto-scaling"));
     }
-    left.forEach(
-        one ->
-            effects.add(Text.of("isolate.interface", one.id(), String.join(", ", one.groups()))));
+    left.forEach(one ->
+        effects.add(Text.of("isolate.interface", one.id(), String.join(", ", one.groups()))));
     return effects;
   }
 }

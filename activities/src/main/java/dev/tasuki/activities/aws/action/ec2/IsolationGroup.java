@@ -94,22 +94,21 @@ record IsolationGroup(AwsStep step, String instance, String vpc) {
   /** Makes it if it is not there, and returns its id. */
   String create() {
     return find()
-        .orElseGet(
-            () -> {
-              step.tryChange(
-                  AwsCall.of(
-                      "ec2",
-                      "CreateSecurityGroup",
-                      Map.of(
-                          "groupName",
-                          name(instance),
-                          "vpcId",
-                          vpc,
-                          "description",
-                          "Isolates " + instance)),
-                  "InvalidGroup.Duplicate");
-              return await(_ -> true);
-            })
+        .orElseGet(() -> {
+          step.tryChange(
+              AwsCall.of(
+                  "ec2",
+                  "CreateSecurityGroup",
+                  Map.of(
+                      "groupName",
+                      name(instance),
+                      "vpcId",
+                      vpc,
+                      "description",
+                      "Isolates " + instance)),
+              "InvalidGroup.Duplicate");
+          return await(_ -> true);
+        })
         .text("groupId");
   }
 
@@ -134,16 +133,15 @@ record IsolationGroup(AwsStep step, String instance, String vpc) {
 
   /** Removes rules until the group shows none. */
   void close() {
-    await(
-        group -> {
-          boolean closed = true;
-          for (String direction : DIRECTIONS) {
-            List<?> rules = rules(group, direction).stream().map(AwsAnswer::fields).toList();
-            send("Revoke", direction, group, rules, "InvalidPermission.NotFound");
-            closed &= rules.isEmpty();
-          }
-          return closed;
-        });
+    await(group -> {
+      boolean closed = true;
+      for (String direction : DIRECTIONS) {
+        List<?> rules = rules(group, direction).stream().map(AwsAnswer::fields).toList();
+        send("Revoke", direction, group, rules, "InvalidPermission.NotFound");
+        closed &= rules.isEmpty();
+      }
+      return closed;
+    });
     step.closed(vpc);
   }
 
@@ -170,10 +168,9 @@ record IsolationGroup(AwsStep step, String instance, String vpc) {
     }
     List<AwsCall> requests =
         DIRECTIONS.stream()
-            .flatMap(
-                direction ->
-                    request("Revoke", direction, group.get(), openRules(group.get(), direction))
-                        .stream())
+            .flatMap(direction ->
+                request("Revoke", direction, group.get(), openRules(group.get(), direction))
+                    .stream())
             .toList();
     List<AwsError> refusals = new ArrayList<>();
     for (AwsCall call : requests) {
@@ -192,13 +189,10 @@ record IsolationGroup(AwsStep step, String instance, String vpc) {
 
   private static List<?> openRules(AwsAnswer group, String direction) {
     return Stream.of(Everywhere.values())
-        .flatMap(
-            family ->
-                family
-                    .rangesIn(group, direction)
-                    .map(
-                        range ->
-                            Map.of("ipProtocol", "-1", family.ranges, List.of(range.fields()))))
+        .flatMap(family ->
+            family
+                .rangesIn(group, direction)
+                .map(range -> Map.of("ipProtocol", "-1", family.ranges, List.of(range.fields()))))
         .toList();
   }
 
@@ -219,15 +213,13 @@ record IsolationGroup(AwsStep step, String instance, String vpc) {
   /** While something else is in it, such as a detached interface, it stays, without rules. */
   void delete() {
     find()
-        .ifPresent(
-            group -> {
-              close();
-              step.tryChange(
-                  AwsCall.of(
-                      "ec2", "DeleteSecurityGroup", Map.of("groupId", group.text("groupId"))),
-                  "DependencyViolation",
-                  "InvalidGroup.NotFound");
-            });
+        .ifPresent(group -> {
+          close();
+          step.tryChange(
+              AwsCall.of("ec2", "DeleteSecurityGroup", Map.of("groupId", group.text("groupId"))),
+              "DependencyViolation",
+              "InvalidGroup.NotFound");
+        });
   }
 
   private static List<AwsAnswer> rules(AwsAnswer group, String direction) {

@@ -50,10 +50,9 @@ record EksUpdate(
     Optional<String> earlier =
         step.sent() || !status.equals("ACTIVE")
             ? newest()
-                .filter(
-                    update ->
-                        update.text(STATUS).equals("InProgress")
-                            || (done && step.sent() && update.text(STATUS).equals("Successful")))
+                .filter(update ->
+                    update.text(STATUS).equals("InProgress")
+                        || (done && step.sent() && update.text(STATUS).equals("Successful")))
                 .map(update -> update.text("update.id"))
             : Optional.empty();
     String before = step.before("version", present, reached);
@@ -99,20 +98,17 @@ record EksUpdate(
             within,
             () ->
                 describe(id)
-                    .filter(
-                        update ->
-                            Set.of("Successful", "Failed", "Cancelled")
-                                .contains(update.text(STATUS))));
+                    .filter(update ->
+                        Set.of("Successful", "Failed", "Cancelled").contains(update.text(STATUS))));
     if (!end.text(STATUS).equals("Successful")) {
       Stream<String> errors =
           end.items("update.errors").stream()
-              .map(
-                  error ->
-                      error.text("errorCode")
-                          + " "
-                          + error.text("errorMessage")
-                          + " "
-                          + error.texts("resourceIds"));
+              .map(error ->
+                  error.text("errorCode")
+                      + " "
+                      + error.text("errorMessage")
+                      + " "
+                      + error.texts("resourceIds"));
       throw AwsStep.failed(
           what,
           Stream.concat(Stream.of(end.text(STATUS)), errors).collect(Collectors.joining(", ")));

@@ -84,10 +84,9 @@ final class PathRules {
             .items(outbound ? "securityGroups.ipPermissionsEgress" : "securityGroups.ipPermissions")
             .stream()
             .filter(rule -> protocols.contains(rule.text("ipProtocol")))
-            .filter(
-                rule ->
-                    rule.text("ipProtocol").equals("-1")
-                        || (rule.number("fromPort") <= port && port <= rule.number("toPort")))
+            .filter(rule ->
+                rule.text("ipProtocol").equals("-1")
+                    || (rule.number("fromPort") <= port && port <= rule.number("toPort")))
             .toList();
     if (rules.stream().anyMatch(rule -> admits(rule, peer))) {
       return;
@@ -122,22 +121,20 @@ final class PathRules {
     AwsAnswer acl = reads.acl(end);
     List<AclRule> rules =
         acl.items("entries").stream()
-            .filter(
-                entry ->
-                    entry.bool("egress") == outbound
-                        && protocols.contains(entry.text("protocol"))
-                        && VpcReads.holds(entry.texts("cidrBlock"), peer.address()))
+            .filter(entry ->
+                entry.bool("egress") == outbound
+                    && protocols.contains(entry.text("protocol"))
+                    && VpcReads.holds(entry.texts("cidrBlock"), peer.address()))
             .map(AclRule::of)
             .sorted(Comparator.comparingLong(AclRule::number))
             .toList();
     long[] denials =
         IntStream.of(ports)
-            .mapToObj(
-                each ->
-                    rules.stream()
-                        .filter(rule -> rule.from() <= each && each <= rule.to())
-                        .findFirst()
-                        .orElse(AclRule.DEFAULT))
+            .mapToObj(each ->
+                rules.stream()
+                    .filter(rule -> rule.from() <= each && each <= rule.to())
+                    .findFirst()
+                    .orElse(AclRule.DEFAULT))
             .filter(rule -> !rule.allows())
             .mapToLong(AclRule::number)
             .sorted()
@@ -182,12 +179,11 @@ final class PathRules {
     for (AwsAnswer route : table.items("routes")) {
       reads.networks(route, "destinationCidrBlock", "destinationPrefixListId").stream()
           .flatMapToInt(cidr -> VpcReads.match(cidr, peer.address()))
-          .forEach(
-              length ->
-                  routes.merge(
-                      length,
-                      route,
-                      (one, other) -> one.text("origin").endsWith("Propagation") ? other : one));
+          .forEach(length ->
+              routes.merge(
+                  length,
+                  route,
+                  (one, other) -> one.text("origin").endsWith("Propagation") ? other : one));
     }
     if (routes.isEmpty()) {
       obstacles.add(new Obstacle(List.of(id), Text.of("vpc-path.no-route", id, peer.address())));

@@ -73,11 +73,10 @@ record VpcReads(AwsStep step, String region) {
     return Stream.concat(
             rule.texts(cidrs).stream(),
             rule.texts(prefixLists).stream()
-                .flatMap(
-                    id ->
-                        read("GetManagedPrefixListEntries", Map.of("prefixListId", id))
-                            .texts("entries.cidr")
-                            .stream()))
+                .flatMap(id ->
+                    read("GetManagedPrefixListEntries", Map.of("prefixListId", id))
+                        .texts("entries.cidr")
+                        .stream()))
         .toList();
   }
 

@@ -78,10 +78,8 @@ public final class QueryAthenaHandler
   public void cleanUp(Input input, Attempt attempt) {
     AwsStep step = steps.of(attempt);
     step.leftOpen()
-        .ifPresent(
-            id ->
-                step.read(
-                    AwsCall.of("athena", "StopQueryExecution", Map.of("queryExecutionId", id))));
+        .ifPresent(id ->
+            step.read(AwsCall.of("athena", "StopQueryExecution", Map.of("queryExecutionId", id))));
   }
 
   private static String start(Input input, AwsStep step) {

@@ -71,11 +71,10 @@ public final class QueryLogsHandler
     AwsStep step = steps.of(attempt);
     // Logs refuses to stop a query that has just ended.
     step.leftOpen()
-        .ifPresent(
-            id ->
-                step.find(
-                    AwsCall.of("logs", "StopQuery", Map.of("queryId", id)),
-                    "InvalidParameterException"));
+        .ifPresent(id ->
+            step.find(
+                AwsCall.of("logs", "StopQuery", Map.of("queryId", id)),
+                "InvalidParameterException"));
   }
 
   private static Map<String, String> row(Object cells) {

@@ -118,10 +118,9 @@ public final class CutOverDatabaseHandler extends AwsHandler<Input, Output> {
         input.within(),
         () ->
             kind.find(step, name)
-                .filter(
-                    one ->
-                        kind.resourceId(one).equals(kind.resourceId(database))
-                            && !renaming(kind, one)));
+                .filter(one ->
+                    kind.resourceId(one).equals(kind.resourceId(database))
+                        && !renaming(kind, one)));
   }
 
   /**

@@ -97,15 +97,13 @@ enum DatabaseKind {
         within,
         () ->
             find(step, name)
-                .filter(
-                    database -> {
-                      if (status(database)
-                          .matches(
-                              "incompatible-.*|inaccessible-.*|.*failed|restore-error|deleting")) {
-                        throw AwsStep.failed(name, status(database));
-                      }
-                      return available(database);
-                    }));
+                .filter(database -> {
+                  if (status(database)
+                      .matches("incompatible-.*|inaccessible-.*|.*failed|restore-error|deleting")) {
+                    throw AwsStep.failed(name, status(database));
+                  }
+                  return available(database);
+                }));
   }
 
   AwsCall rename(String from, String to) {

@@ -141,13 +141,12 @@ final class DatabaseSettings {
       String path = PATHS.getOrDefault(parameter, parameter);
       source
           .find(path)
-          .ifPresent(
-              value ->
-                  taken.put(
-                      parameter,
-                      LISTS.contains(parameter)
-                          ? source.texts(path).stream().sorted().toList()
-                          : value));
+          .ifPresent(value ->
+              taken.put(
+                  parameter,
+                  LISTS.contains(parameter)
+                      ? source.texts(path).stream().sorted().toList()
+                      : value));
     }
     return taken;
   }

@@ -66,20 +66,18 @@ public final class RestoreDatabaseHandler extends AwsHandler<Input, Output> {
     List<AwsCall> instances =
         members.entrySet().stream()
             .filter(one -> !exists(DatabaseKind.INSTANCE, step, one.getKey(), mark))
-            .map(
-                one ->
-                    AwsCall.of("rds", "CreateDBInstance", one.getValue())
-                        .with("dbInstanceIdentifier", one.getKey())
-                        .with("dbClusterIdentifier", input.name())
-                        .with("tags", AwsTags.written(tags)))
+            .map(one ->
+                AwsCall.of("rds", "CreateDBInstance", one.getValue())
+                    .with("dbInstanceIdentifier", one.getKey())
+                    .with("dbClusterIdentifier", input.name())
+                    .with("tags", AwsTags.written(tags)))
             .map(call -> forEngine(source, call))
             .toList();
     List<Text> effects = new ArrayList<>();
     effects.add(Text.of("database.restored", input.name(), input.source(), point));
-    members.forEach(
-        (name, member) ->
-            effects.add(
-                Text.of("database.instance", name, String.valueOf(member.get("dbInstanceClass")))));
+    members.forEach((name, member) ->
+        effects.add(
+            Text.of("database.instance", name, String.valueOf(member.get("dbInstanceClass")))));
     return Prepared.change(
         Map.of(
             RestoreDatabase.SOURCE_ID,
@@ -145,10 +143,9 @@ public final class RestoreDatabaseHandler extends AwsHandler<Input, Output> {
               Comparator.comparing((AwsAnswer one) -> !one.bool("isClusterWriter"))
                   .thenComparing(one -> one.text("dbInstanceIdentifier")))
           .map(one -> DatabaseKind.INSTANCE.get(step, one.text("dbInstanceIdentifier")))
-          .forEachOrdered(
-              one ->
-                  members.put(
-                      input.name() + "-" + (members.size() + 1), DatabaseSettings.ofMember(one)));
+          .forEachOrdered(one ->
+              members.put(
+                  input.name() + "-" + (members.size() + 1), DatabaseSettings.ofMember(one)));
     }
     return members;
   }

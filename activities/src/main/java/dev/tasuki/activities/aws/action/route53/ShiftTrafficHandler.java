@@ -46,14 +46,13 @@ public final class ShiftTrafficHandler extends AwsHandler<Input, Output> {
     SortedMap<String, AwsAnswer> records = records(input, step);
     Map<String, Long> present = new TreeMap<>();
     Map<String, Object> rest = new TreeMap<>();
-    records.forEach(
-        (set, record) -> {
-          Map<String, Object> fields = new TreeMap<>(record.fields());
-          if (input.to().containsKey(set) && fields.remove(WEIGHT) != null) {
-            present.put(set, record.number(WEIGHT));
-          }
-          rest.put(set, fields);
-        });
+    records.forEach((set, record) -> {
+      Map<String, Object> fields = new TreeMap<>(record.fields());
+      if (input.to().containsKey(set) && fields.remove(WEIGHT) != null) {
+        present.put(set, record.number(WEIGHT));
+      }
+      rest.put(set, fields);
+    });
     for (String set : input.to().keySet()) {
       if (!present.containsKey(set)) {
         throw AwsStep.missing(input.name() + " " + input.type() + " " + set);
@@ -135,12 +134,11 @@ public final class ShiftTrafficHandler extends AwsHandler<Input, Output> {
       String action, Map<String, AwsAnswer> records, Map<String, Long> weights) {
     return records.entrySet().stream()
         .filter(one -> weights.containsKey(one.getKey()))
-        .map(
-            one -> {
-              Map<String, Object> fields = new TreeMap<>(one.getValue().fields());
-              fields.put(WEIGHT, weights.get(one.getKey()));
-              return Map.of("action", action, "resourceRecordSet", fields);
-            });
+        .map(one -> {
+          Map<String, Object> fields = new TreeMap<>(one.getValue().fields());
+          fields.put(WEIGHT, weights.get(one.getKey()));
+          return Map.of("action", action, "resourceRecordSet", fields);
+        });
   }
 
   private static void watch(Input input, AwsStep step, Map<String, Long> weights, Duration hold) {

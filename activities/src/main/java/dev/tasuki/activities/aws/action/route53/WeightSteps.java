@@ -55,23 +55,21 @@ final class WeightSteps {
 
   private static boolean between(Map<String, Long> present, Input input) {
     return present.entrySet().stream()
-        .allMatch(
-            one ->
-                (one.getValue() - input.from().getOrDefault(one.getKey(), 0L))
-                        * (one.getValue() - input.to().getOrDefault(one.getKey(), 0L))
-                    <= 0);
+        .allMatch(one ->
+            (one.getValue() - input.from().getOrDefault(one.getKey(), 0L))
+                    * (one.getValue() - input.to().getOrDefault(one.getKey(), 0L))
+                <= 0);
   }
 
   private static Map<String, Long> at(long percent, Input input) {
     Map<String, Long> weights = new TreeMap<>(input.from());
     input
         .to()
-        .forEach(
-            (set, weight) ->
-                weights.merge(
-                    set,
-                    weight,
-                    (from, to) -> from + Math.round((to - from) * percent / (double) WHOLE)));
+        .forEach((set, weight) ->
+            weights.merge(
+                set,
+                weight,
+                (from, to) -> from + Math.round((to - from) * percent / (double) WHOLE)));
     return weights;
   }
 }

@@ -38,14 +38,13 @@ public final class RevertRestoreHandler extends AwsHandler<Input, Output>
         object ->
             object
                 .covered(input.incident(), step)
-                .ifPresent(
-                    before -> {
-                      if (before.isEmpty()) {
-                        step.change(object.ifUnchanged(object.request("DeleteObject")));
-                      } else {
-                        new VersionCopy(step, object, before).make(Map.of());
-                      }
-                    }),
+                .ifPresent(before -> {
+                  if (before.isEmpty()) {
+                    step.change(object.ifUnchanged(object.request("DeleteObject")));
+                  } else {
+                    new VersionCopy(step, object, before).make(Map.of());
+                  }
+                }),
         RevertRestoreHandler::whole);
   }
 

@@ -133,20 +133,19 @@ record VersionCopy(AwsStep step, DamagedObject object, String version) {
   /** S3 charges for the parts of an upload until it is completed or aborted. */
   static void abortUpload(AwsStep step, String bucket) {
     step.leftOpen()
-        .ifPresent(
-            upload ->
-                step.stop(
-                    AwsCall.of(
-                        "s3",
-                        "AbortMultipartUpload",
-                        Map.of(
-                            "bucket",
-                            bucket,
-                            "key",
-                            step.notes().text("upload.key"),
-                            UPLOAD_ID,
-                            upload)),
-                    "NoSuchUpload"));
+        .ifPresent(upload ->
+            step.stop(
+                AwsCall.of(
+                    "s3",
+                    "AbortMultipartUpload",
+                    Map.of(
+                        "bucket",
+                        bucket,
+                        "key",
+                        step.notes().text("upload.key"),
+                        UPLOAD_ID,
+                        upload)),
+                "NoSuchUpload"));
   }
 
   private AwsCall listParts(String upload) {

@@ -76,10 +76,9 @@ public final class RunAutomationHandler extends AwsHandler<Input, Output>
         () -> {
           String id =
               SsmExecution.noted(step)
-                  .orElseGet(
-                      () ->
-                          SsmExecution.begin(step, start, input.document())
-                              .text("automationExecutionId"));
+                  .orElseGet(() ->
+                      SsmExecution.begin(step, start, input.document())
+                          .text("automationExecutionId"));
           return execution(step, id).await(input.within());
         });
   }
@@ -101,19 +100,17 @@ public final class RunAutomationHandler extends AwsHandler<Input, Output>
     }
     String id =
         SsmExecution.noted(step)
-            .orElseThrow(
-                () ->
-                    new RunbookException(
-                        RunbookError.OUTCOME_UNKNOWN, Text.of("ssm.id-lost", input.document())));
+            .orElseThrow(() ->
+                new RunbookException(
+                    RunbookError.OUTCOME_UNKNOWN, Text.of("ssm.id-lost", input.document())));
     // A note is no proof, so only an execution of the step's own document is stopped.
     step.confirm(
         id,
         () ->
             find(step, id)
-                .filter(
-                    one ->
-                        withoutArn(one.text("automationExecution.documentName"))
-                            .equals(withoutArn(input.document())))
+                .filter(one ->
+                    withoutArn(one.text("automationExecution.documentName"))
+                        .equals(withoutArn(input.document())))
                 .isPresent());
     execution(step, id).stop();
   }
@@ -146,16 +143,15 @@ public final class RunAutomationHandler extends AwsHandler<Input, Output>
     for (AwsAnswer given : answer.items("automationExecution.outputs")) {
       given
           .fields()
-          .forEach(
-              (name, value) -> {
-                if (outputs.size() < MOST_OUTPUTS && value instanceof List<?> texts) {
-                  outputs.put(
-                      name,
-                      texts.stream()
-                          .map(text -> ShortText.of(Masks.over(text.toString()), OUTPUT_LENGTH))
-                          .toList());
-                }
-              });
+          .forEach((name, value) -> {
+            if (outputs.size() < MOST_OUTPUTS && value instanceof List<?> texts) {
+              outputs.put(
+                  name,
+                  texts.stream()
+                      .map(text -> ShortText.of(Masks.over(text.toString()), OUTPUT_LENGTH))
+                      .toList());
+            }
+          });
     }
     String failure = Masks.over(answer.text("automationExecution.failureMessage"));
     return Optional.of(

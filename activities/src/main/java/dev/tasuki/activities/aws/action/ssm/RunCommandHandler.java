@@ -145,17 +145,15 @@ public final class RunCommandHandler extends AwsHandler<Input, Output>
     // After a reset the step may have sent it in any attempt group.
     boolean reset = !step.call().cleared().isEmpty();
     return SsmExecution.noted(step)
-        .or(
-            () ->
-                step.readAll(list).items("commands").stream()
-                    .filter(
-                        one ->
-                            step.call().made(one.text("comment"))
-                                || (reset
-                                    && one.text("comment").startsWith(step.mark())
-                                    && !ENDS.contains(one.text("status"))))
-                    .map(one -> one.text("commandId"))
-                    .findFirst());
+        .or(() ->
+            step.readAll(list).items("commands").stream()
+                .filter(one ->
+                    step.call().made(one.text("comment"))
+                        || (reset
+                            && one.text("comment").startsWith(step.mark())
+                            && !ENDS.contains(one.text("status"))))
+                .map(one -> one.text("commandId"))
+                .findFirst());
   }
 
   private static SsmExecution<Output> execution(Input input, AwsStep step, String id) {

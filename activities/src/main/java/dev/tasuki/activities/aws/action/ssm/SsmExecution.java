@@ -47,11 +47,10 @@ record SsmExecution<O>(AwsStep step, String id, Supplier<Optional<O>> ended, Aws
     step.opening(LeftOpen.Kind.WORK, id, Text.of("left-open.ssm", id));
     step.say(Text.of("aws.waiting", id));
     return step.poll(within, ended)
-        .orElseGet(
-            () -> {
-              step.tryChange(cancel, "InvalidAutomationStatusUpdateException");
-              return step.await(id, within.plus(TO_STOP), ended);
-            });
+        .orElseGet(() -> {
+          step.tryChange(cancel, "InvalidAutomationStatusUpdateException");
+          return step.await(id, within.plus(TO_STOP), ended);
+        });
   }
 
   /** A probe has a minute, and is repeated for five; then responders are told this. */

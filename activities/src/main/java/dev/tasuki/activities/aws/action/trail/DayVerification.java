@@ -144,12 +144,11 @@ final class DayVerification {
       }
     }
     boolean digestsAreDue = step.now().isAfter(day.next().start().plus(DELIVERY));
-    present.forEach(
-        (key, written) -> {
-          if (!signed.containsKey(key) && (digestsAreDue || written.isBefore(until))) {
-            problems.add(Text.of("digest.unlisted", name(key)));
-          }
-        });
+    present.forEach((key, written) -> {
+      if (!signed.containsKey(key) && (digestsAreDue || written.isBefore(until))) {
+        problems.add(Text.of("digest.unlisted", name(key)));
+      }
+    });
     return valid;
   }
 

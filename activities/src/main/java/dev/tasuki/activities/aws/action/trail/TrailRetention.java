@@ -36,15 +36,12 @@ record TrailRetention(String rule, long days) {
   private static Optional<Long> days(AwsAnswer rule, TrailDay day) {
     return Optional.of(rule.number("expiration.days"))
         .filter(days -> days > 0)
-        .or(
-            () ->
-                rule.find("expiration.date")
-                    .map(
-                        date ->
-                            Math.max(
-                                0,
-                                Duration.between(day.start(), Instant.parse(date.toString()))
-                                    .toDays())));
+        .or(() ->
+            rule.find("expiration.date")
+                .map(date ->
+                    Math.max(
+                        0,
+                        Duration.between(day.start(), Instant.parse(date.toString())).toDays())));
   }
 
   Text against(long required) {

@@ -89,20 +89,17 @@ record SetTemplates(boolean go, RenderRunner runner) {
 
   private static String forHelm(String text) {
     return TAG.matcher(text)
-        .replaceAll(
-            tag -> {
-              String action = NORMALIZE.matcher(tag.group(1)).replaceAll("include \"normalize\"");
-              return Matcher.quoteReplacement("{{" + action + "}}");
-            });
+        .replaceAll(tag -> {
+          String action = NORMALIZE.matcher(tag.group(1)).replaceAll("include \"normalize\"");
+          return Matcher.quoteReplacement("{{" + action + "}}");
+        });
   }
 
   /** A name that is no parameter stays as it is written. */
   private static String replaced(String text, JsonNode parameters) {
     return TAG.matcher(text)
-        .replaceAll(
-            tag ->
-                Matcher.quoteReplacement(
-                    parameters.path(tag.group(1).strip()).asText(tag.group())));
+        .replaceAll(tag ->
+            Matcher.quoteReplacement(parameters.path(tag.group(1).strip()).asText(tag.group())));
   }
 
   /** A copy in which each text and key that holds a template is changed. */

@@ -82,10 +82,9 @@ record ApplicationFacts(JsonNode object, UsedSources sources, ClusterFacts clust
   String expanded(String text, JsonNode source) {
     return VARIABLE
         .matcher(text)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    variable(Objects.toString(found.group(1), found.group(2)), source)));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                variable(Objects.toString(found.group(1), found.group(2)), source)));
   }
 
   private String variable(String name, JsonNode source) {

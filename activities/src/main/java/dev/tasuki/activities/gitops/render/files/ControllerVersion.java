@@ -19,12 +19,11 @@ public record ControllerVersion(int major, int minor, int patch) {
     return TAG.matcher(text)
         .results()
         .findFirst()
-        .map(
-            tag ->
-                new ControllerVersion(
-                    Integer.parseInt(tag.group(1)),
-                    Integer.parseInt(tag.group(2)),
-                    Integer.parseInt(tag.group(3))));
+        .map(tag ->
+            new ControllerVersion(
+                Integer.parseInt(tag.group(1)),
+                Integer.parseInt(tag.group(2)),
+                Integer.parseInt(tag.group(3))));
   }
 
   public boolean isAtLeast(int... other) {

@@ -61,9 +61,8 @@ public final class ObjectTrees {
   /** Merges mappings at any depth. Any other value replaces the earlier one, and so does null. */
   public static ObjectNode merged(JsonNode base, JsonNode over) {
     ObjectNode merged = copyOf(base);
-    over.forEachEntry(
-        (key, value) ->
-            merged.set(key, value.isObject() ? merged(base.path(key), value) : value.deepCopy()));
+    over.forEachEntry((key, value) ->
+        merged.set(key, value.isObject() ? merged(base.path(key), value) : value.deepCopy()));
     return merged;
   }
 }

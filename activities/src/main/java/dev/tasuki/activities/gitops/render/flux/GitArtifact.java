@@ -25,7 +25,8 @@ final class GitArtifact implements Source.Filter {
           """
           *.jpg *.jpeg *.gif *.png *.wmv *.flv *.tar.gz *.zip .github/ .circleci/ .travis.yml
           .gitlab-ci.yml appveyor.yml .drone.yml cloudbuild.yaml codeship-services.yml
-          codeship-steps.yml .goreleaser.yml .sops.yaml .flux.yaml"""
+          codeship-steps.yml .goreleaser.yml .sops.yaml .flux.yaml\
+          """
               .replace(' ', '\n'));
 
   private final Source repository;

@@ -61,11 +61,10 @@ public final class ReleaseRendering {
   private static String strategyOf(JsonNode controller) {
     boolean asHelmThree = controller.path("spec").toString().contains("UseHelm3Defaults=true");
     return ControllerVersion.of(controller)
-        .map(
-            version ->
-                version.isAtLeast(1, 6)
-                    ? !asHelmThree
-                    : version.isAtLeast(1, 5) && !version.isAtLeast(1, 5, 4))
+        .map(version ->
+            version.isAtLeast(1, 6)
+                ? !asHelmThree
+                : version.isAtLeast(1, 5) && !version.isAtLeast(1, 5, 4))
         .map(hooks -> hooks ? "combined" : "nohooks")
         .orElse("");
   }

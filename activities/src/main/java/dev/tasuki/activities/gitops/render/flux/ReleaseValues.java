@@ -85,13 +85,12 @@ final class ReleaseValues {
   private static ObjectNode sharing(JsonNode base, JsonNode over) {
     ObjectNode merged = ObjectTrees.newObject();
     base.forEachEntry(merged::set);
-    over.forEachEntry(
-        (key, value) ->
-            merged.set(
-                key,
-                value.isObject() && base.path(key).isObject()
-                    ? sharing(base.path(key), value)
-                    : value));
+    over.forEachEntry((key, value) ->
+        merged.set(
+            key,
+            value.isObject() && base.path(key).isObject()
+                ? sharing(base.path(key), value)
+                : value));
     return merged;
   }
 

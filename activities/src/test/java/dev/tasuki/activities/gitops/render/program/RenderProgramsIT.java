@@ -30,11 +30,10 @@ final class RenderProgramsIT {
 
   private final AtomicInteger requests = new AtomicInteger();
   private final LoopbackServer server =
-      new LoopbackServer(
-          exchange -> {
-            requests.incrementAndGet();
-            LoopbackServer.answer(exchange, 200, "text/plain", MAP.formatted("remote"));
-          });
+      new LoopbackServer(exchange -> {
+        requests.incrementAndGet();
+        LoopbackServer.answer(exchange, 200, "text/plain", MAP.formatted("remote"));
+      });
   private RunLimits limits = RunLimits.STANDARD;
 
   @TempDir Path machine;

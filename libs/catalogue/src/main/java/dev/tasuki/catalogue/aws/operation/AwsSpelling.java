@@ -83,11 +83,10 @@ public final class AwsSpelling {
       return node;
     }
     return AwsServices.find(service)
-        .flatMap(
-            model ->
-                model
-                    .findOperation(operation)
-                    .map(found -> new AwsSpelling(model, problems).value(node, shape.apply(found))))
+        .flatMap(model ->
+            model
+                .findOperation(operation)
+                .map(found -> new AwsSpelling(model, problems).value(node, shape.apply(found))))
         .orElse(node);
   }
 

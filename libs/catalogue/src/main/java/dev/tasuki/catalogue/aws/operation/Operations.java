@@ -39,11 +39,10 @@ public final class Operations implements VariantSource {
   public List<Variant> listed() {
     return AwsServices.names().stream()
         .map(AwsServices::of)
-        .flatMap(
-            service ->
-                service.reviewedNames().stream()
-                    .filter(name -> service.row(name).refused().isEmpty())
-                    .map(name -> variant(service, name)))
+        .flatMap(service ->
+            service.reviewedNames().stream()
+                .filter(name -> service.row(name).refused().isEmpty())
+                .map(name -> variant(service, name)))
         .toList();
   }
 

@@ -31,13 +31,12 @@ public final class PresentRead {
         .row(operation)
         .facts()
         .map(ReviewedRow.FactsRead::read)
-        .or(
-            () ->
-                Stream.of("Describe" + thing, "Get" + thing, "Describe" + thing + "s")
-                    .flatMap(name -> service.findOperation(name).stream())
-                    .filter(read -> isAllowedRead(service.row(read.name())))
-                    .flatMap(read -> asked(service, service.operation(operation), read).stream())
-                    .findFirst());
+        .or(() ->
+            Stream.of("Describe" + thing, "Get" + thing, "Describe" + thing + "s")
+                .flatMap(name -> service.findOperation(name).stream())
+                .filter(read -> isAllowedRead(service.row(read.name())))
+                .flatMap(read -> asked(service, service.operation(operation), read).stream())
+                .findFirst());
   }
 
   private static boolean isAllowedRead(ReviewedRow row) {

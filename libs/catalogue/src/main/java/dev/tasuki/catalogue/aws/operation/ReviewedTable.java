@@ -104,10 +104,9 @@ record ReviewedTable(
   AwsShape withSecrets(String name, AwsShape shape) {
     return shape.withMembers(
         shape.members().stream()
-            .map(
-                member ->
-                    member.withSecret(
-                        shape.type() == AwsShape.Type.STRUCTURE && isSecret(name, member)))
+            .map(member ->
+                member.withSecret(
+                    shape.type() == AwsShape.Type.STRUCTURE && isSecret(name, member)))
             .toList());
   }
 

@@ -32,16 +32,15 @@ record AclEntry(
   static List<NetworkRule> of(JsonNode acl) {
     return items(acl, "entries")
         .filter(entry -> number(entry, "ruleNumber") < FIXED)
-        .<NetworkRule>map(
-            entry ->
-                new AclEntry(
-                    isTrue(entry, "egress"),
-                    number(entry, "ruleNumber"),
-                    text(entry, "ruleAction"),
-                    text(entry, "protocol"),
-                    number(entry, "portRange/from") + number(entry, "icmpTypeCode/type"),
-                    number(entry, "portRange/to") + number(entry, "icmpTypeCode/code"),
-                    text(entry, "cidrBlock") + text(entry, "ipv6CidrBlock")))
+        .<NetworkRule>map(entry ->
+            new AclEntry(
+                isTrue(entry, "egress"),
+                number(entry, "ruleNumber"),
+                text(entry, "ruleAction"),
+                text(entry, "protocol"),
+                number(entry, "portRange/from") + number(entry, "icmpTypeCode/type"),
+                number(entry, "portRange/to") + number(entry, "icmpTypeCode/code"),
+                text(entry, "cidrBlock") + text(entry, "ipv6CidrBlock")))
         .toList();
   }
 

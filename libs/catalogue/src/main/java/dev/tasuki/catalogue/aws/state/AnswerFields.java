@@ -38,9 +38,7 @@ final class AnswerFields {
   static JsonNode only(JsonNode answer, String list, String name) {
     return items(answer, list)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.TARGET_NOT_FOUND, Text.of("aws-state.absent", name)));
+        .orElseThrow(() ->
+            new RunbookException(RunbookError.TARGET_NOT_FOUND, Text.of("aws-state.absent", name)));
   }
 }

@@ -37,14 +37,13 @@ record GroupPermission(boolean out, String protocol, long from, long to, String 
             items(permission, "userIdGroupPairs").map(one -> text(one, "groupId")))
         .flatMap(peers -> peers)
         .distinct()
-        .map(
-            peer ->
-                new GroupPermission(
-                    out,
-                    text(permission, "ipProtocol"),
-                    number(permission, "fromPort"),
-                    number(permission, "toPort"),
-                    peer));
+        .map(peer ->
+            new GroupPermission(
+                out,
+                text(permission, "ipProtocol"),
+                number(permission, "fromPort"),
+                number(permission, "toPort"),
+                peer));
   }
 
   static NetworkRule parse(String line) {

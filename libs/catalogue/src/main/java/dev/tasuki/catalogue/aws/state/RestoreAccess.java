@@ -45,9 +45,8 @@ final class RestoreAccess {
         oneOrMany(policy.path("Statement"))
             .filter(statement -> statement.path("Effect").asText().equals("Deny"))
             .filter(statement -> covers(statement, "Action", "backup:StartRestoreJob"))
-            .filter(
-                statement ->
-                    covers(statement, "Resource", input.recoveryPoint()) || namesAVault(statement))
+            .filter(statement ->
+                covers(statement, "Resource", input.recoveryPoint()) || namesAVault(statement))
             .toList();
     if (denials.isEmpty()) {
       return NOT_DENIED;

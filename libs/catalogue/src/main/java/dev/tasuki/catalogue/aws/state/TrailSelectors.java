@@ -19,10 +19,9 @@ record TrailSelectors(JsonNode answer) {
   /** Whether they take all management events that change something, except excluded sources. */
   boolean recordWrites() {
     return items(answer, BASIC)
-            .anyMatch(
-                one ->
-                    isTrue(one, "includeManagementEvents")
-                        && !text(one, "readWriteType").equals("ReadOnly"))
+            .anyMatch(one ->
+                isTrue(one, "includeManagementEvents")
+                    && !text(one, "readWriteType").equals("ReadOnly"))
         || items(answer, ADVANCED)
             .anyMatch(one -> items(one, "fieldSelectors").allMatch(TrailSelectors::passesWrites));
   }

@@ -88,11 +88,10 @@ public record FixLookup(List<TeamRow> teamRows, String namespace, String asked, 
             CauseKind.READINESS_PROBE);
     return causes.stream()
         .filter(Cause::related)
-        .allMatch(
-            one ->
-                symptoms.contains(one.kind())
-                    && one.offer().shipped().isEmpty()
-                    && !one.offer().team());
+        .allMatch(one ->
+            symptoms.contains(one.kind())
+                && one.offer().shipped().isEmpty()
+                && !one.offer().team());
   }
 
   /** What the fix has to diagnose to find this cause again. A pod may be gone by then. */

@@ -39,11 +39,10 @@ public final class FixPlaceholders {
     trace
         .map(TraceFault.Output::deployer)
         .filter(deployer -> deployer.kind().equals("Application"))
-        .ifPresent(
-            application -> {
-              values.put("application.name", application.name());
-              values.put("application.namespace", application.namespace());
-            });
+        .ifPresent(application -> {
+          values.put("application.name", application.name());
+          values.put("application.namespace", application.namespace());
+        });
   }
 
   FixPlaceholders diagnosed(String namespace, String workload) {
@@ -84,11 +83,10 @@ public final class FixPlaceholders {
     filled
         .values()
         .removeIf(template -> in(template).stream().map(this::value).anyMatch(String::isEmpty));
-    filled.replaceAll(
-        (_, template) ->
-            PLACEHOLDER
-                .matcher(template)
-                .replaceAll(found -> Matcher.quoteReplacement(value(found.group(1).strip()))));
+    filled.replaceAll((_, template) ->
+        PLACEHOLDER
+            .matcher(template)
+            .replaceAll(found -> Matcher.quoteReplacement(value(found.group(1).strip()))));
     return filled;
   }
 }

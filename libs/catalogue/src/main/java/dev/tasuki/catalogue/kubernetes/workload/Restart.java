@@ -53,10 +53,9 @@ public final class Restart {
           .variants(
               "kind",
               kinds()
-                  .map(
-                      kind ->
-                          Variant.when("kind", kind.word())
-                              .permissions(permissions(kind).toArray(Permission[]::new)))
+                  .map(kind ->
+                      Variant.when("kind", kind.word())
+                          .permissions(permissions(kind).toArray(Permission[]::new)))
                   .toList())
           .build();
 

@@ -41,11 +41,10 @@ public final class RolloutStatus {
 
   private static List<Variant> variants() {
     return Stream.of(Kind.DEPLOYMENT, Kind.STATEFUL_SET, Kind.DAEMON_SET)
-        .map(
-            kind ->
-                Variant.when("kind", kind.word())
-                    .permissions(
-                        new Permission.Rbac(kind.group(), kind.resource(), List.of("get")), PODS))
+        .map(kind ->
+            Variant.when("kind", kind.word())
+                .permissions(
+                    new Permission.Rbac(kind.group(), kind.resource(), List.of("get")), PODS))
         .toList();
   }
 

@@ -64,15 +64,14 @@ public final class Scale {
 
   private static List<Variant> variants() {
     return Stream.of(Kind.DEPLOYMENT, Kind.STATEFUL_SET)
-        .map(
-            kind ->
-                Variant.when("kind", kind.word())
-                    .permissions(
-                        new Permission.Rbac("apps", kind.resource(), List.of("get")),
-                        new Permission.Rbac(
-                            "apps", kind.resource() + "/scale", List.of("get", "patch")),
-                        SCALERS.get(0),
-                        SCALERS.get(1)))
+        .map(kind ->
+            Variant.when("kind", kind.word())
+                .permissions(
+                    new Permission.Rbac("apps", kind.resource(), List.of("get")),
+                    new Permission.Rbac(
+                        "apps", kind.resource() + "/scale", List.of("get", "patch")),
+                    SCALERS.get(0),
+                    SCALERS.get(1)))
         .toList();
   }
 

@@ -62,17 +62,16 @@ public final class SetResources {
 
   private static List<Variant> variants() {
     return Stream.of(Kind.DEPLOYMENT, Kind.STATEFUL_SET, Kind.DAEMON_SET)
-        .map(
-            kind ->
-                Variant.when("kind", kind.word())
-                    .permissions(
-                        Stream.concat(
-                                Stream.of(
-                                    new Permission.Rbac(
-                                        "apps", kind.resource(), List.of("get", "patch")),
-                                    new Permission.Rbac("", "pods/resize", List.of("patch"))),
-                                Restart.toWatch(kind))
-                            .toArray(Permission[]::new)))
+        .map(kind ->
+            Variant.when("kind", kind.word())
+                .permissions(
+                    Stream.concat(
+                            Stream.of(
+                                new Permission.Rbac(
+                                    "apps", kind.resource(), List.of("get", "patch")),
+                                new Permission.Rbac("", "pods/resize", List.of("patch"))),
+                            Restart.toWatch(kind))
+                        .toArray(Permission[]::new)))
         .toList();
   }
 

@@ -88,20 +88,19 @@ class OperationsTest {
   void everyOperationHasBoundedTypesAndNoSecretParameterEscapesThem() {
     List<String> calls = new ArrayList<>();
     List<String> unchecked = new ArrayList<>();
-    everyCall(
-        (service, operation) -> {
-          String call = service.name() + " " + operation.name();
-          calls.add(call);
-          assertThat(answer(call)).as(call).containsKey("requestIds").hasSizeLessThan(610);
-          List<String> typed =
-              params(call).values().stream()
-                  .filter(field -> !field.type().word().endsWith("anything"))
-                  .map(Input::name)
-                  .toList();
-          below(service, operation.input(), new HashSet<>()).values().stream()
-              .filter(member -> member.secret() && !typed.contains(member.name()))
-              .forEach(member -> unchecked.add(call + " " + member.name()));
-        });
+    everyCall((service, operation) -> {
+      String call = service.name() + " " + operation.name();
+      calls.add(call);
+      assertThat(answer(call)).as(call).containsKey("requestIds").hasSizeLessThan(610);
+      List<String> typed =
+          params(call).values().stream()
+              .filter(field -> !field.type().word().endsWith("anything"))
+              .map(Input::name)
+              .toList();
+      below(service, operation.input(), new HashSet<>()).values().stream()
+          .filter(member -> member.secret() && !typed.contains(member.name()))
+          .forEach(member -> unchecked.add(call + " " + member.name()));
+    });
     assertThat(calls).hasSizeGreaterThan(6_000);
     assertThat(unchecked).isEmpty();
   }
@@ -117,24 +116,21 @@ class OperationsTest {
             "keyMaterial",
             "authorizationToken");
     List<String> wrong = new ArrayList<>();
-    everyCall(
-        (service, operation) -> {
-          List<String> paging =
-              operation.paging().stream()
-                  .flatMap(
-                      pages ->
-                          Stream.concat(pages.outputTokens().stream(), pages.results().stream()))
-                  .toList();
-          below(service, operation.output(), new HashSet<>())
-              .forEach(
-                  (name, member) -> {
-                    boolean pages =
-                        name.startsWith(operation.output() + ".") && paging.contains(member.name());
-                    if (credentials.contains(member.name()) || (member.secret() && pages)) {
-                      wrong.add(service.name() + " " + operation.name() + " " + name);
-                    }
-                  });
-        });
+    everyCall((service, operation) -> {
+      List<String> paging =
+          operation.paging().stream()
+              .flatMap(
+                  pages -> Stream.concat(pages.outputTokens().stream(), pages.results().stream()))
+              .toList();
+      below(service, operation.output(), new HashSet<>())
+          .forEach((name, member) -> {
+            boolean pages =
+                name.startsWith(operation.output() + ".") && paging.contains(member.name());
+            if (credentials.contains(member.name()) || (member.secret() && pages)) {
+              wrong.add(service.name() + " " + operation.name() + " " + name);
+            }
+          });
+    });
     assertThat(wrong).isEmpty();
   }
 

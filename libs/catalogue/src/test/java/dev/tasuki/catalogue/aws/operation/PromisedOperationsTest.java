@@ -51,16 +51,15 @@ class PromisedOperationsTest {
       facts.approvalFacts().forEach(fact -> now.add("fact=" + fact));
       OperationsTest.answer(call)
           .forEach((path, field) -> now.add(path + "=" + word(field.type())));
-      params.forEach(
-          (path, field) -> {
-            String required = "params." + path + "=" + word(field.type());
-            now.add(required);
-            if (field.optional()) {
-              now.add(required + "?");
-            } else if (!path.contains(".") && !line.contains(required)) {
-              broken.add(call + " now requires " + path);
-            }
-          });
+      params.forEach((path, field) -> {
+        String required = "params." + path + "=" + word(field.type());
+        now.add(required);
+        if (field.optional()) {
+          now.add(required + "?");
+        } else if (!path.contains(".") && !line.contains(required)) {
+          broken.add(call + " now requires " + path);
+        }
+      });
       line.stream()
           .skip(2)
           .filter(one -> !now.contains(one))

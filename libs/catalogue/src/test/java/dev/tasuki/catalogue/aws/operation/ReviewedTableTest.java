@@ -91,10 +91,8 @@ class ReviewedTableTest {
     Stream<String> unasked =
         services()
             .map(AwsServices::of)
-            .flatMap(
-                service ->
-                    service.reviewedNames().stream()
-                        .filter(name -> mayUndoTooMuch(service.row(name))));
+            .flatMap(service ->
+                service.reviewedNames().stream().filter(name -> mayUndoTooMuch(service.row(name))));
 
     assertThat(unasked).as("released so").containsExactly("AssociateAccessPolicy");
   }
@@ -133,10 +131,8 @@ class ReviewedTableTest {
           { risk: dangerous, repeat: ask, undo: { ask: true } } | has no key "ask"
           """)
   void aMistakeIsNotTakenForADefault(String row, String said) {
-    assertThatThrownBy(
-            () ->
-                ReviewedTable.read(
-                    "eks", new SourceText("table", "changes: { Some: " + row + " }")))
+    assertThatThrownBy(() ->
+            ReviewedTable.read("eks", new SourceText("table", "changes: { Some: " + row + " }")))
         .hasMessageContaining(said);
   }
 }

@@ -156,10 +156,9 @@ final class ComposedReadTest implements AwsReads {
         Map.of("settings", RunbookError.TARGET_THROTTLED, "past", RunbookError.TARGET_THROTTLED));
 
     assertThatThrownBy(this::audit).hasMessageContaining("refused");
-    assertThatThrownBy(
-            () ->
-                ComposedRead.RULE_DRIFT.read(
-                    new ReadRuleDrift.Input("sg-1", NOW, "", "eu-west-1"), this))
+    assertThatThrownBy(() ->
+            ComposedRead.RULE_DRIFT.read(
+                new ReadRuleDrift.Input("sg-1", NOW, "", "eu-west-1"), this))
         .hasMessageContaining("refused");
   }
 

@@ -66,10 +66,9 @@ public final class PodSecurityRefuses implements WorkloadRule {
       Suspect suspect) {
     Optional<Change> edit =
         Writes.editOfOnly(namespace, "pod-security.kubernetes.io/")
-            .filter(
-                one ->
-                    List.of(one.field().split(", ", -1)).contains("metadata.labels." + LABEL)
-                        && situation.recent(one.at()));
+            .filter(one ->
+                List.of(one.field().split(", ", -1)).contains("metadata.labels." + LABEL)
+                    && situation.recent(one.at()));
     if (edit.isEmpty()) {
       return;
     }

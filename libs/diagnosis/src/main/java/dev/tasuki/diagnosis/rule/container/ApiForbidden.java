@@ -28,10 +28,9 @@ public final class ApiForbidden implements WorkloadRule {
 
     return situation.errors(workload).reversed().stream()
         .filter(error -> error.kind() == ErrorKind.FORBIDDEN)
-        .filter(
-            error ->
-                error.text().contains("system:serviceaccount:")
-                    || (asksApi(workload) && situation.otherErrors(workload).contains(error)))
+        .filter(error ->
+            error.text().contains("system:serviceaccount:")
+                || (asksApi(workload) && situation.otherErrors(workload).contains(error)))
         .findFirst()
         .map(error -> suspect(situation, workload, error));
   }

@@ -103,11 +103,10 @@ public final class OutOfMemory implements PodRule {
    */
   private static boolean lowersALimit(WorkloadRelease release) {
     return release.touching(TemplateFields.limit("memory")).stream()
-        .anyMatch(
-            one ->
-                !one.after().isEmpty()
-                    && (one.before().isEmpty()
-                        || ApiFields.quantity(one.after()) < ApiFields.quantity(one.before())));
+        .anyMatch(one ->
+            !one.after().isEmpty()
+                && (one.before().isEmpty()
+                    || ApiFields.quantity(one.after()) < ApiFields.quantity(one.before())));
   }
 
   /** What the runtime says if the limit does not even let it set the container up. */

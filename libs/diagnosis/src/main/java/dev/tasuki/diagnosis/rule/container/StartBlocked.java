@@ -63,12 +63,11 @@ public final class StartBlocked implements PodRule {
         .filter(said -> !said.contains("failed to sync"))
         .findFirst()
         .map(said -> unmounted(failure, said))
-        .or(
-            () ->
-                Stream.of("FailedCreatePodSandBox", "NetworkNotReady")
-                    .flatMap(failure::events)
-                    .findFirst()
-                    .map(said -> withoutSandbox(failure, said)));
+        .or(() ->
+            Stream.of("FailedCreatePodSandBox", "NetworkNotReady")
+                .flatMap(failure::events)
+                .findFirst()
+                .map(said -> withoutSandbox(failure, said)));
   }
 
   private static Suspect unmounted(Failure failure, String said) {

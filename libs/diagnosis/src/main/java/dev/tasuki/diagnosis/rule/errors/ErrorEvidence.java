@@ -52,19 +52,16 @@ public record ErrorEvidence(
   boolean failsItself(Instant change) {
     boolean callersFail =
         incoming.stream()
-            .anyMatch(
-                call ->
-                    call.failsWith(ErrorKind.ANSWER)
-                        || ErrorLine.count(call.errors()) >= ErrorLine.TELLING);
+            .anyMatch(call ->
+                call.failsWith(ErrorKind.ANSWER)
+                    || ErrorLine.count(call.errors()) >= ErrorLine.TELLING);
     // A pod that had been quiet began to log errors, or requests that had succeeded began to fail.
     boolean withHarm = situation.traffic().onset().isPresent();
     List<ErrorLine> fresh =
         own.stream()
             .filter(error -> !error.since().isBefore(change))
-            .filter(
-                error ->
-                    withHarm
-                        || (error.event().surged() && error.pod().readySince().isBefore(change)))
+            .filter(error ->
+                withHarm || (error.event().surged() && error.pod().readySince().isBefore(change)))
             .toList();
     return outgoing.isEmpty()
         && (callersFail
@@ -126,9 +123,8 @@ public record ErrorEvidence(
         && outgoing.isEmpty()
         && release.previous().pods().stream()
             .filter(pod -> pod.live() && pod.ready())
-            .anyMatch(
-                pod ->
-                    own.stream().noneMatch(one -> one.isIn(situation.cluster(), pod).orElse(true)));
+            .anyMatch(pod ->
+                own.stream().noneMatch(one -> one.isIn(situation.cluster(), pod).orElse(true)));
   }
 
   /** It mostly logs that its login is rejected, and none of its own clients fails for that. */

@@ -37,11 +37,8 @@ public record NewErrors(Situation situation) {
                 ChangedSurroundings::find,
                 this::complaintWith,
                 NewErrors::changeOfAnotherClient))
-        .or(
-            () ->
-                first(
-                    situation.path().stream().flatMap(this::fromItsStart).toList(),
-                    List.of(change)));
+        .or(() ->
+            first(situation.path().stream().flatMap(this::fromItsStart).toList(), List.of(change)));
   }
 
   /** What looks like a dependency outside may be the old address of a Service. */
@@ -63,9 +60,8 @@ public record NewErrors(Situation situation) {
                 onset -> onset.blameAmong(onset.way()),
                 ChangedSurroundings::find,
                 onset -> complaintWith(onset).filter(_ -> failure.container().end().isEmpty())))
-        .map(
-            suspect ->
-                suspect.because(failure.container().end().isEmpty() ? Text.EMPTY : failure.log()));
+        .map(suspect ->
+            suspect.because(failure.container().end().isEmpty() ? Text.EMPTY : failure.log()));
   }
 
   private List<Onset> onsets() {

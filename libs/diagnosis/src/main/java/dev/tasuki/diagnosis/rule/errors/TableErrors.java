@@ -140,11 +140,9 @@ public record TableErrors(
   /** A proxy passes on the errors of its server, which logs them too. */
   private Workload behindItsProxy(Workload called) {
     return situation.callees(called).stream()
-        .filter(
-            server ->
-                situation.errors(server).stream()
-                    .anyMatch(
-                        own -> own.known().equals(error.known()) && own.isOfOwnServer(server)))
+        .filter(server ->
+            situation.errors(server).stream()
+                .anyMatch(own -> own.known().equals(error.known()) && own.isOfOwnServer(server)))
         .findFirst()
         .orElse(called);
   }

@@ -29,10 +29,9 @@ final class CallGraph {
           .forEach(call -> situation.backends(call).forEach(callee -> add(workload, callee)));
       for (Series series : calls.apply(workload)) {
         measured.stream()
-            .filter(
-                one ->
-                    one.namespace().equals(workload.namespace())
-                        && one.resource().name().equals(series.part()))
+            .filter(one ->
+                one.namespace().equals(workload.namespace())
+                    && one.resource().name().equals(series.part()))
             .forEach(caller -> add(caller, workload));
       }
     }

@@ -52,11 +52,10 @@ final class CpuThrottled {
   private static Optional<Rise> sinceItGotALimit(SnapshotMetrics measured, Workload workload) {
     Optional<WorkloadRelease> release =
         WorkloadRelease.of(measured.situation().cluster(), workload)
-            .filter(
-                one ->
-                    measured.situation().recent(one.at())
-                        && one.touching(TemplateFields.limit("cpu")).stream()
-                            .anyMatch(change -> change.before().isEmpty()));
+            .filter(one ->
+                measured.situation().recent(one.at())
+                    && one.touching(TemplateFields.limit("cpu")).stream()
+                        .anyMatch(change -> change.before().isEmpty()));
     if (release.isEmpty()) {
       return Optional.empty();
     }

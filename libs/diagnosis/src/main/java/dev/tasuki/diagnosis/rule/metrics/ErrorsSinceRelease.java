@@ -22,14 +22,13 @@ final class ErrorsSinceRelease {
     }
     return measured
         .releaseBefore(workload, errors.get())
-        .map(
-            release ->
-                new Suspect(
-                        CauseKind.RELEASE,
-                        workload.resource(),
-                        Text.of("diagnosis.errors-since-release", workload))
-                    .in(workload)
-                    .because(errors.get())
-                    .blame(measured.situation(), workload, release, TemplateFields.SPEC));
+        .map(release ->
+            new Suspect(
+                    CauseKind.RELEASE,
+                    workload.resource(),
+                    Text.of("diagnosis.errors-since-release", workload))
+                .in(workload)
+                .because(errors.get())
+                .blame(measured.situation(), workload, release, TemplateFields.SPEC));
   }
 }

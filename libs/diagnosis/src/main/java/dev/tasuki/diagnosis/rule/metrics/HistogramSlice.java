@@ -87,9 +87,8 @@ record HistogramSlice(Map<String, String> labels, List<Series> series) {
 
   private static boolean isOfFailures(Series one) {
     return one.labels().entrySet().stream()
-        .filter(
-            label ->
-                label.getValue().matches("(?i)[45][0-9x]{2}|.*(error|fail).*|unavailable|internal"))
+        .filter(label ->
+            label.getValue().matches("(?i)[45][0-9x]{2}|.*(error|fail).*|unavailable|internal"))
         .anyMatch(label -> HistogramLabels.namesAnOutcome(label.getKey()));
   }
 

@@ -48,10 +48,9 @@ public final class MetricLeads {
     alwaysThrottled(measured, workload).ifPresent(own::add);
     for (Series memory : measured.all(workload, Signal.MEMORY)) {
       MemoryLeak.growth(memory, measured.situation().now())
-          .filter(
-              trend ->
-                  memory.last() > 2 * trend.from()
-                      && !measured.situation().within(Duration.ofMinutes(15), trend.since()))
+          .filter(trend ->
+              memory.last() > 2 * trend.from()
+                  && !measured.situation().within(Duration.ofMinutes(15), trend.since()))
           .ifPresent(trend -> own.add(trend.text()));
     }
     List<Seen> seen = new ArrayList<>();

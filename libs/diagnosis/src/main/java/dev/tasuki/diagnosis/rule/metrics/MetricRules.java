@@ -86,17 +86,15 @@ public final class MetricRules {
       List<Workload> called = measured.graph().withAllCallees(workload);
       Optional<Suspect> named =
           found.stream()
-              .filter(
-                  one ->
-                      one.kind() == CauseKind.SLOW && one.workload().equals(Optional.of(workload)))
+              .filter(one ->
+                  one.kind() == CauseKind.SLOW && one.workload().equals(Optional.of(workload)))
               .findFirst();
       boolean waits =
           routes.stream()
               .map(SlowRoute::workload)
-              .anyMatch(
-                  other ->
-                      called.contains(other)
-                          && !measured.graph().withAllCallees(other).contains(workload));
+              .anyMatch(other ->
+                  called.contains(other)
+                      && !measured.graph().withAllCallees(other).contains(workload));
       if (named.isPresent()) {
         named.get().because(route.harm().text());
       } else if (open.test(workload)

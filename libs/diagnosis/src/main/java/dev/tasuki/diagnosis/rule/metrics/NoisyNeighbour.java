@@ -42,11 +42,10 @@ final class NoisyNeighbour {
     Optional<Rise> busy =
         measured
             .riseOfNode(node, Signal.BUSY)
-            .filter(
-                rise ->
-                    rise.level() >= SATURATED
-                        ? rise.beganBy(latency)
-                        : rise.beganWith(latency) && isStarved(measured, victim, latency));
+            .filter(rise ->
+                rise.level() >= SATURATED
+                    ? rise.beganBy(latency)
+                    : rise.beganWith(latency) && isStarved(measured, victim, latency));
     Optional<Series> hog = busy.flatMap(rise -> hog(measured, victim, node, rise));
     if (hog.isEmpty()) {
       return Optional.empty();
@@ -99,22 +98,20 @@ final class NoisyNeighbour {
       return false;
     }
     return measured.all(victim, Signal.CPU).stream()
-        .anyMatch(
-            cpu -> {
-              double before =
-                  cpu.median(Instant.EPOCH, latency.since().minus(latency.blur())).orElse(0);
-              return before >= WORKING && cpu.medianDuring(latency).orElse(before) <= before / 2;
-            });
+        .anyMatch(cpu -> {
+          double before =
+              cpu.median(Instant.EPOCH, latency.since().minus(latency.blur())).orElse(0);
+          return before >= WORKING && cpu.medianDuring(latency).orElse(before) <= before / 2;
+        });
   }
 
   private static Optional<Series> hog(
       SnapshotMetrics measured, Workload victim, String node, Rise busy) {
     return measured.situation().cluster().snapshot().series().stream()
-        .filter(
-            one ->
-                one.signal() == Signal.CPU
-                    && one.object().startsWith("Pod/")
-                    && one.part().equals(node))
+        .filter(one ->
+            one.signal() == Signal.CPU
+                && one.object().startsWith("Pod/")
+                && one.part().equals(node))
         .max(Comparator.comparingDouble(one -> growth(one, busy)))
         .filter(one -> growth(one, busy) >= CORES && !isOnItsWay(measured, victim, one));
   }
@@ -130,9 +127,8 @@ final class NoisyNeighbour {
     return Stream.concat(
             measured.graph().withAllCallees(victim).stream(),
             measured.graph().allCallers(victim).stream())
-        .anyMatch(
-            one ->
-                one.namespace().equals(cpu.namespace())
-                    && one.named(cpu.object().substring("Pod/".length())));
+        .anyMatch(one ->
+            one.namespace().equals(cpu.namespace())
+                && one.named(cpu.object().substring("Pod/".length())));
   }
 }

@@ -57,10 +57,9 @@ final class Overloaded {
                     .filter(explained.negate())
                     .flatMap(caller -> ofCalls(situation, caller, workload)),
                 workload.live().stream().flatMap(pod -> ofProbes(situation, pod)).limit(1))
-            .filter(
-                one ->
-                    situation.within(PAUSE, one.strain().until())
-                        && !followsAChange(measured, workload, one.strain()))
+            .filter(one ->
+                situation.within(PAUSE, one.strain().until())
+                    && !followsAChange(measured, workload, one.strain()))
             .toList();
     return timeouts.stream()
         .flatMap(one -> MoreTraffic.before(measured, workload, one.strain()).stream())
@@ -107,12 +106,11 @@ final class Overloaded {
         .events(pod.resource())
         .filter(event -> event.is("Unhealthy") && LATE.matcher(event.message()).find())
         .filter(event -> event.resource().number("/count") >= ErrorLine.TELLING)
-        .map(
-            event ->
-                new Timeouts(
-                    ApiFields.time(event.resource().at("/firstTimestamp")),
-                    event.at(),
-                    Text.of("diagnosis.kubelet", Phrases.quoted(event.message()))))
+        .map(event ->
+            new Timeouts(
+                ApiFields.time(event.resource().at("/firstTimestamp")),
+                event.at(),
+                Text.of("diagnosis.kubelet", Phrases.quoted(event.message()))))
         .filter(one -> !pod.ready() || pod.readySince().isAfter(one.strain().since()));
   }
 

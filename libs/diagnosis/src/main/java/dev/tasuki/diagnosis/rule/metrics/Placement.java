@@ -71,10 +71,9 @@ record Placement(SnapshotMetrics measured, List<Workload> slower, Rise worst) {
   Optional<Suspect> losingPackets() {
     Optional<Rise> loss =
         candidates().stream()
-            .flatMap(
-                node ->
-                    Stream.of(Signal.RETRANSMITS, Signal.NODE_DROPS)
-                        .flatMap(signal -> measured.riseOfNode(node, signal).stream()))
+            .flatMap(node ->
+                Stream.of(Signal.RETRANSMITS, Signal.NODE_DROPS)
+                    .flatMap(signal -> measured.riseOfNode(node, signal).stream()))
             .filter(rise -> rise.beganBy(worst))
             .max(Comparator.comparingDouble(Rise::growth));
     if (loss.isEmpty()) {
@@ -201,10 +200,9 @@ record Placement(SnapshotMetrics measured, List<Workload> slower, Rise worst) {
   private List<Pod> fastPods(Workload workload) {
     Rise latency = latency(workload);
     return workload.live().stream()
-        .filter(
-            pod ->
-                latencyOf(measured, pod, latency).orElse(Double.POSITIVE_INFINITY)
-                    < latency.threshold())
+        .filter(pod ->
+            latencyOf(measured, pod, latency).orElse(Double.POSITIVE_INFINITY)
+                < latency.threshold())
         .toList();
   }
 
@@ -230,13 +228,12 @@ record Placement(SnapshotMetrics measured, List<Workload> slower, Rise worst) {
   /** Pods count singly only where others of their workload are fast. */
   private long slowPods(Predicate<String> place) {
     return slowIn(place).stream()
-        .mapToLong(
-            one ->
-                fastPods(one).isEmpty()
-                    ? 1
-                    : one.live().stream()
-                        .filter(pod -> place.test(pod.node()) && !fastPods(one).contains(pod))
-                        .count())
+        .mapToLong(one ->
+            fastPods(one).isEmpty()
+                ? 1
+                : one.live().stream()
+                    .filter(pod -> place.test(pod.node()) && !fastPods(one).contains(pod))
+                    .count())
         .sum();
   }
 
@@ -251,10 +248,9 @@ record Placement(SnapshotMetrics measured, List<Workload> slower, Rise worst) {
             .allMatch(one -> measured.of(one, Signal.LATENCY).isEmpty());
     return (unknown && inside.size() * 2 >= slower.size())
         || inside.stream()
-            .anyMatch(
-                one ->
-                    graph.withAllCallees(workload).contains(one)
-                        || graph.callers(workload).contains(one));
+            .anyMatch(one ->
+                graph.withAllCallees(workload).contains(one)
+                    || graph.callers(workload).contains(one));
   }
 
   private String zone(String node) {

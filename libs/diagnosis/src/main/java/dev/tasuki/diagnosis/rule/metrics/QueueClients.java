@@ -32,10 +32,9 @@ record QueueClients(List<Workload> ofGroup, List<Workload> ofQueue, List<Workloa
         others.stream().filter(one -> names(situation, one, group)).toList(),
         others.stream().filter(one -> names(situation, one, backlog.part())).toList(),
         others.stream()
-            .filter(
-                one ->
-                    situation.calls(one).stream()
-                        .anyMatch(call -> situation.backends(call).contains(broker)))
+            .filter(one ->
+                situation.calls(one).stream()
+                    .anyMatch(call -> situation.backends(call).contains(broker)))
             .toList());
   }
 
@@ -55,11 +54,8 @@ record QueueClients(List<Workload> ofGroup, List<Workload> ofQueue, List<Workloa
   /** Those that may consume it, by the best evidence that there is. */
   List<Workload> candidates() {
     return Stream.of(ofGroup, ofQueue, ofBroker)
-        .map(
-            some ->
-                some.stream()
-                    .filter(one -> !DOES_NOT.matcher(one.resource().name()).find())
-                    .toList())
+        .map(some ->
+            some.stream().filter(one -> !DOES_NOT.matcher(one.resource().name()).find()).toList())
         .filter(some -> !some.isEmpty())
         .findFirst()
         .orElse(List.of());

@@ -72,9 +72,8 @@ record SlowRoute(Workload workload, Rise rise, Baseline baseline) {
     if (baseline == Baseline.EARLIER_RELEASE) {
       suspect.reason("release");
       SlowRouteSearch.release(measured, workload)
-          .ifPresent(
-              release ->
-                  suspect.blame(measured.situation(), workload, release, TemplateFields.SPEC));
+          .ifPresent(release ->
+              suspect.blame(measured.situation(), workload, release, TemplateFields.SPEC));
     } else if (!called.isEmpty()) {
       suspect.because(Text.of("diagnosis.route-calls", Phrases.some(called)));
     }

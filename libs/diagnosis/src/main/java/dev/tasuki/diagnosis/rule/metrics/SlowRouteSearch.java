@@ -98,11 +98,8 @@ record SlowRouteSearch(SnapshotMetrics measured, Workload workload) {
     }
     return measured
         .unlessOfAStart(workload, timings.latency().flatMap(series -> Rise.in(series, now())))
-        .filter(
-            rise ->
-                !rise.over()
-                    && isSlowNow(rise)
-                    && timings.since(rise.since()).latency().isPresent())
+        .filter(rise ->
+            !rise.over() && isSlowNow(rise) && timings.since(rise.since()).latency().isPresent())
         .map(rise -> new SlowRoute(workload, rise, Baseline.OWN_PAST));
   }
 
@@ -116,35 +113,31 @@ record SlowRouteSearch(SnapshotMetrics measured, Workload workload) {
     for (Map.Entry<String, String> version : versions) {
       Optional<Rise> rise =
           slowerFromItsStart(timings.with(version), timings.without(version))
-              .filter(
-                  one ->
-                      versions.stream()
-                          .filter(
-                              other ->
-                                  other.getKey().equals(version.getKey()) && !other.equals(version))
-                          .flatMap(other -> timings.with(other).latency().stream())
-                          .allMatch(other -> other.start().isBefore(one.since())));
+              .filter(one ->
+                  versions.stream()
+                      .filter(other ->
+                          other.getKey().equals(version.getKey()) && !other.equals(version))
+                      .flatMap(other -> timings.with(other).latency().stream())
+                      .allMatch(other -> other.start().isBefore(one.since())));
       if (rise.isPresent()) {
         return rise;
       }
     }
     return release(measured, workload)
-        .flatMap(
-            release ->
-                slowerFromItsStart(timings.since(release.at()), timings.until(release.at())));
+        .flatMap(release ->
+            slowerFromItsStart(timings.since(release.at()), timings.until(release.at())));
   }
 
   /** A release is innocent if it was fast at first, or if its predecessor had become slow too. */
   private Optional<Rise> slowerFromItsStart(HistogramSlice present, HistogramSlice earlier) {
     return slower(present, earlier)
-        .filter(
-            rise -> {
-              Series before = earlier.latency().orElseThrow();
-              Instant settled = ApiFields.latest(Stream.of(rise.since(), firstStart()));
-              return lastValues(before) < rise.threshold()
-                  && rise.series().median(settled, settled.plus(SnapshotMetrics.WARM_UP)).orElse(0)
-                      >= rise.threshold();
-            });
+        .filter(rise -> {
+          Series before = earlier.latency().orElseThrow();
+          Instant settled = ApiFields.latest(Stream.of(rise.since(), firstStart()));
+          return lastValues(before) < rise.threshold()
+              && rise.series().median(settled, settled.plus(SnapshotMetrics.WARM_UP)).orElse(0)
+                  >= rise.threshold();
+        });
   }
 
   private Optional<Rise> slower(HistogramSlice these, HistogramSlice others) {

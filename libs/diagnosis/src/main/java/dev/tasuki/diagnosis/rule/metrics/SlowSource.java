@@ -216,12 +216,11 @@ record SlowSource(SnapshotMetrics measured, List<Workload> slower) {
       RecentChange.before(
               measured.situation(), workload, latency.since(), latency.blur().plusMinutes(3))
           .findFirst()
-          .ifPresent(
-              edit ->
-                  suspect
-                      .reason("configuration")
-                      .because(edit.text())
-                      .fix(edit.suspect(summary).proposal()));
+          .ifPresent(edit ->
+              suspect
+                  .reason("configuration")
+                  .because(edit.text())
+                  .fix(edit.suspect(summary).proposal()));
     }
     return MetricRules.fixIfItGoesOn(suspect, latency);
   }

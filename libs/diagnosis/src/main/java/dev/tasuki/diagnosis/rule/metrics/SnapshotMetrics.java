@@ -234,10 +234,9 @@ public final class SnapshotMetrics {
   /** Its own latency shows that nobody has waited longer for it. */
   private boolean isUnchanged(Workload workload, Rise meanwhile) {
     return of(workload, Signal.LATENCY)
-        .filter(
-            series ->
-                series.medianDuring(meanwhile).orElse(Double.NaN)
-                    < 2 * series.median(Instant.EPOCH, meanwhile.since()).orElse(Double.NaN))
+        .filter(series ->
+            series.medianDuring(meanwhile).orElse(Double.NaN)
+                < 2 * series.median(Instant.EPOCH, meanwhile.since()).orElse(Double.NaN))
         .isPresent();
   }
 
@@ -253,13 +252,12 @@ public final class SnapshotMetrics {
         .filter(rise -> !rise.over())
         .findFirst()
         .map(MeasuredHarm::of)
-        .or(
-            () ->
-                onThePath.stream()
-                    .flatMap(one -> slowRoute(one).stream())
-                    .filter(SlowRoute::harms)
-                    .findFirst()
-                    .map(SlowRoute::harm))
+        .or(() ->
+            onThePath.stream()
+                .flatMap(one -> slowRoute(one).stream())
+                .filter(SlowRoute::harms)
+                .findFirst()
+                .map(SlowRoute::harm))
         .or(() -> harmfulQueues().stream().findFirst().map(GrowingQueue::harm));
   }
 

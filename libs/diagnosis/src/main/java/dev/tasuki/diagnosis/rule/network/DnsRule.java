@@ -15,13 +15,12 @@ public interface DnsRule extends CallRule {
   @Override
   default Optional<Suspect> check(Situation situation, Call call) {
     return call.caller()
-        .filter(
-            caller ->
-                call.failsWith(ErrorKind.NAME)
-                    || call.failsWith(ErrorKind.TIMEOUT)
-                    || (call.service().isPresent()
-                        && situation.otherErrors(caller).stream()
-                            .anyMatch(error -> error.kind() == ErrorKind.NAME)))
+        .filter(caller ->
+            call.failsWith(ErrorKind.NAME)
+                || call.failsWith(ErrorKind.TIMEOUT)
+                || (call.service().isPresent()
+                    && situation.otherErrors(caller).stream()
+                        .anyMatch(error -> error.kind() == ErrorKind.NAME)))
         .flatMap(caller -> check(situation, caller, call));
   }
 }

@@ -26,11 +26,10 @@ public final class IngressMisroutes implements ClusterRule {
         .cluster()
         .all("Ingress", situation.namespace())
         .filter(_ -> situation.subject().wide())
-        .flatMap(
-            ingress ->
-                backends(ingress)
-                    .flatMap(pointer -> check(situation, ingress, pointer).stream())
-                    .limit(1));
+        .flatMap(ingress ->
+            backends(ingress)
+                .flatMap(pointer -> check(situation, ingress, pointer).stream())
+                .limit(1));
   }
 
   private static Stream<String> backends(ApiObject ingress) {
@@ -38,10 +37,9 @@ public final class IngressMisroutes implements ClusterRule {
             Stream.of("/spec/defaultBackend/service"),
             IntStream.range(0, ingress.list("/spec/rules").size())
                 .mapToObj(rule -> "/spec/rules/" + rule + "/http/paths")
-                .flatMap(
-                    paths ->
-                        IntStream.range(0, ingress.list(paths).size())
-                            .mapToObj(path -> paths + "/" + path + "/backend/service")))
+                .flatMap(paths ->
+                    IntStream.range(0, ingress.list(paths).size())
+                        .mapToObj(path -> paths + "/" + path + "/backend/service")))
         .filter(pointer -> ingress.at(pointer).isObject());
   }
 

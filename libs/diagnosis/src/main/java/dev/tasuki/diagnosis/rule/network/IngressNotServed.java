@@ -31,13 +31,11 @@ public final class IngressNotServed implements ClusterRule {
         .events(ingress)
         .limit(1)
         .filter(event -> event.isWarning() && situation.within(RETRIED, event.at()))
-        .map(
-            event ->
-                Text.of("diagnosis.ingress-no-address", ingress, Phrases.quoted(event.message())))
-        .map(
-            summary ->
-                new Suspect(CauseKind.INGRESS, ingress, summary)
-                    .reason("no-address")
-                    .advise(Text.of("diagnosis.controller-advice")));
+        .map(event ->
+            Text.of("diagnosis.ingress-no-address", ingress, Phrases.quoted(event.message())))
+        .map(summary ->
+            new Suspect(CauseKind.INGRESS, ingress, summary)
+                .reason("no-address")
+                .advise(Text.of("diagnosis.controller-advice")));
   }
 }

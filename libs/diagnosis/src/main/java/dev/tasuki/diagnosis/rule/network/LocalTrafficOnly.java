@@ -35,10 +35,9 @@ public final class LocalTrafficOnly implements ServiceRule {
         .filter(node -> !node.isEmpty() && !served.contains(node))
         .findFirst()
         .map(node -> Text.of("diagnosis.local-traffic", service, node, caller))
-        .map(
-            summary ->
-                new Suspect(CauseKind.SERVICE_TRAFFIC_POLICY, service, summary)
-                    .because(Phrases.edited(situation, service, "internalTrafficPolicy"))
-                    .fix(ProposedFix.restore(service, FIELD, TextNode.valueOf("Cluster"))));
+        .map(summary ->
+            new Suspect(CauseKind.SERVICE_TRAFFIC_POLICY, service, summary)
+                .because(Phrases.edited(situation, service, "internalTrafficPolicy"))
+                .fix(ProposedFix.restore(service, FIELD, TextNode.valueOf("Cluster"))));
   }
 }

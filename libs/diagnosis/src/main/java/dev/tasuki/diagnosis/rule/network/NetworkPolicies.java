@@ -40,10 +40,9 @@ record NetworkPolicies(Cluster cluster) {
     List<ApiObject> isolating =
         cluster
             .all("NetworkPolicy", own.namespace())
-            .filter(
-                policy ->
-                    ApiFields.texts(policy.at("/spec/policyTypes")).contains(direction)
-                        && LabelSelectors.fits(policy.at("/spec/podSelector"), own.labels()))
+            .filter(policy ->
+                ApiFields.texts(policy.at("/spec/policyTypes")).contains(direction)
+                    && LabelSelectors.fits(policy.at("/spec/podSelector"), own.labels()))
             .sorted(Comparator.comparing(ApiObject::written).reversed())
             .toList();
     String peers = direction.equals("Ingress") ? "from" : "to";

@@ -71,11 +71,10 @@ record PolicyAllowance(Situation situation, BlockedTraffic blocked) {
   private List<BlockedTraffic> allowable(Stream<Call> calls) {
     return calls
         .flatMap(call -> BlockedTraffic.of(situation, call).stream())
-        .filter(
-            one ->
-                one.direction().equals(blocked.direction())
-                    && one.isolated().equals(blocked.isolated())
-                    && rule(one).isPresent())
+        .filter(one ->
+            one.direction().equals(blocked.direction())
+                && one.isolated().equals(blocked.isolated())
+                && rule(one).isPresent())
         .toList();
   }
 

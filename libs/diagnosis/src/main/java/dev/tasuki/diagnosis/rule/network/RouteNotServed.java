@@ -92,11 +92,10 @@ public final class RouteNotServed implements ClusterRule {
     return new CustomResource(object)
         .complaint()
         .map(said -> Text.of("diagnosis.controller-reports", object, Phrases.quoted(said.words())))
-        .map(
-            summary ->
-                new Suspect(CauseKind.INGRESS, object, summary)
-                    .reason("gateway")
-                    .because(Phrases.edited(situation, object, "spec"))
-                    .advise(Text.of("diagnosis.controller-advice")));
+        .map(summary ->
+            new Suspect(CauseKind.INGRESS, object, summary)
+                .reason("gateway")
+                .because(Phrases.edited(situation, object, "spec"))
+                .advise(Text.of("diagnosis.controller-advice")));
   }
 }

@@ -62,9 +62,8 @@ public final class ScaledToZero implements ServiceRule {
             || situation.services().isRoutedTo(service)
             || situation.calls(workload).stream().anyMatch(call -> call.service().isPresent())
             || situation.calls().stream()
-                .anyMatch(
-                    call ->
-                        call.caller().isPresent() && call.service().equals(Optional.of(service)));
+                .anyMatch(call ->
+                    call.caller().isPresent() && call.service().equals(Optional.of(service)));
     return !used;
   }
 

@@ -153,10 +153,9 @@ public record ServiceMissing(Situation situation, Workload caller, Call call) {
   private Optional<Workload> orphan() {
     return situation.workloads().stream()
         .filter(one -> one.namespace().equals(namespace()))
-        .filter(
-            one ->
-                name().equals(one.resource().name())
-                    || name().equals(one.resource().text("/spec/serviceName")))
+        .filter(one ->
+            name().equals(one.resource().name())
+                || name().equals(one.resource().text("/spec/serviceName")))
         .findFirst();
   }
 

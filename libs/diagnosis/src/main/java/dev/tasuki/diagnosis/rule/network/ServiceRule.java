@@ -54,11 +54,10 @@ public interface ServiceRule extends CallRule {
   private static boolean missesItsNamesake(Situation situation, ApiObject service) {
     return situation.services().backends(service).isEmpty()
         && situation.subject().workloads().stream()
-            .anyMatch(
-                one ->
-                    one.resource().name().equals(service.name())
-                        && !one.ready().isEmpty()
-                        && situation.services().of(one).isEmpty());
+            .anyMatch(one ->
+                one.resource().name().equals(service.name())
+                    && !one.ready().isEmpty()
+                    && situation.services().of(one).isEmpty());
   }
 
   private static boolean wasTouched(Situation situation, Call call, ApiObject service) {

@@ -149,12 +149,11 @@ public final class WrongDnsPolicy implements DnsRule, WorkloadRule {
     // A headless Service has no record while none of its pods is Ready.
     services
         .values()
-        .removeIf(
-            service ->
-                service.text("/spec/clusterIP").equals("None")
-                    && situation.services().backends(service).stream()
-                        .allMatch(one -> one.ready().isEmpty())
-                    && !isCertain(situation, caller));
+        .removeIf(service ->
+            service.text("/spec/clusterIP").equals("None")
+                && situation.services().backends(service).stream()
+                    .allMatch(one -> one.ready().isEmpty())
+                && !isCertain(situation, caller));
     return services;
   }
 

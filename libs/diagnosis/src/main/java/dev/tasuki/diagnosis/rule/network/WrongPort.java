@@ -156,11 +156,10 @@ public record WrongPort(Situation situation, Workload caller, Call call) {
    */
   private boolean isConfiguredInAnother() {
     return situation.calls().stream()
-        .anyMatch(
-            other ->
-                other.setting().isPresent()
-                    && other.service().equals(call.service())
-                    && other.address().port() == call.address().port());
+        .anyMatch(other ->
+            other.setting().isPresent()
+                && other.service().equals(call.service())
+                && other.address().port() == call.address().port());
   }
 
   private Suspect withItsRow(Suspect suspect) {

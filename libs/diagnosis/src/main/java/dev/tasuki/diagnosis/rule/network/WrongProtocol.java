@@ -70,10 +70,8 @@ public final class WrongProtocol implements CallRule {
   private static boolean isProbedAt(Workload backend, int target) {
     return backend.containers().stream()
         .flatMap(container -> container.findValues("port").stream())
-        .anyMatch(
-            port ->
-                Services.target(Json.mapper().createObjectNode().set("port", port), backend)
-                    == target);
+        .anyMatch(port ->
+            Services.target(Json.mapper().createObjectNode().set("port", port), backend) == target);
   }
 
   private static String protocol(JsonNode port) {

@@ -51,10 +51,9 @@ public final class ClaimFull implements PodRule {
             : failure.situation().now();
     return failure.errors().stream()
         .filter(error -> error.at().plus(JUST_BEFORE).isAfter(failed) && saysFull(error))
-        .filter(
-            error ->
-                error.isOfOwnServer(failure.workload())
-                    || error.known().filter(row -> !row.ports().isEmpty()).isEmpty())
+        .filter(error ->
+            error.isOfOwnServer(failure.workload())
+                || error.known().filter(row -> !row.ports().isEmpty()).isEmpty())
         .max(Comparator.comparing(error -> PATH.matcher(error.event().text()).find()))
         .flatMap(error -> of(failure.situation(), failure.workload(), failure.workload(), error))
         .map(failure::suspect);
@@ -144,13 +143,12 @@ public final class ClaimFull implements PodRule {
           .filter(volume -> volume.path("name").asText().equals(name))
           .filter(volume -> Stream.of("configMap", "secret", "projected").noneMatch(volume::has))
           .findFirst()
-          .map(
-              volume ->
-                  new Mount(
-                      mount.path("mountPath").asText().replaceFirst("/$", ""),
-                      volume.has("ephemeral")
-                          ? pod.name() + "-" + name
-                          : volume.at("/persistentVolumeClaim/claimName").asText()));
+          .map(volume ->
+              new Mount(
+                  mount.path("mountPath").asText().replaceFirst("/$", ""),
+                  volume.has("ephemeral")
+                      ? pod.name() + "-" + name
+                      : volume.at("/persistentVolumeClaim/claimName").asText()));
     }
 
     boolean holds(String file) {

@@ -25,11 +25,10 @@ public final class ClaimUnusable implements SchedulingRule {
     Cluster cluster = pod.failure().cluster();
     Optional<String> missing =
         ApiFields.group(NOT_FOUND, pod.message())
-            .or(
-                () ->
-                    pod.claimNames().stream()
-                        .filter(name -> cluster.lacks(CLAIM, pod.pod().namespace(), name))
-                        .findFirst());
+            .or(() ->
+                pod.claimNames().stream()
+                    .filter(name -> cluster.lacks(CLAIM, pod.pod().namespace(), name))
+                    .findFirst());
     if (missing.isPresent()) {
       return Optional.of(missing(pod, missing.get()));
     }

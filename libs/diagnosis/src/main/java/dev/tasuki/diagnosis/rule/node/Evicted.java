@@ -67,11 +67,10 @@ public final class Evicted implements WorkloadRule {
             .cluster()
             .events(workload.namespace())
             .filter(event -> event.is("Evicted") && workload.named(event.about()))
-            .filter(
-                event ->
-                    situation.within(LATELY, event.at())
-                        || workload.pods().stream()
-                            .anyMatch(pod -> !pod.live() && pod.name().equals(event.about())))
+            .filter(event ->
+                situation.within(LATELY, event.at())
+                    || workload.pods().stream()
+                        .anyMatch(pod -> !pod.live() && pod.name().equals(event.about())))
             .map(Eviction::new));
   }
 
@@ -90,11 +89,10 @@ public final class Evicted implements WorkloadRule {
     Optional<ApiObject> node = situation.cluster().find("Node", "", last.node());
     return node.flatMap(one -> pressure(situation, one))
         .map(suspect -> suspect.because(evicted))
-        .orElseGet(
-            () ->
-                new Suspect(CauseKind.EVICTED, workload.resource(), evicted)
-                    .because(node.isPresent() ? Text.of("diagnosis.no-pressure") : Text.EMPTY)
-                    .advise(Text.of("diagnosis.evicted-advice")));
+        .orElseGet(() ->
+            new Suspect(CauseKind.EVICTED, workload.resource(), evicted)
+                .because(node.isPresent() ? Text.of("diagnosis.no-pressure") : Text.EMPTY)
+                .advise(Text.of("diagnosis.evicted-advice")));
   }
 
   /** Absent if the node reports none. */

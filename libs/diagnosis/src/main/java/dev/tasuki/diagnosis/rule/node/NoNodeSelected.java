@@ -46,10 +46,9 @@ public final class NoNodeSelected implements SchedulingRule {
     List<ApiObject> selected = pod.selected();
     boolean onlyControlPlane =
         selected.stream()
-            .allMatch(
-                node ->
-                    NodeUse.isControlPlane(node)
-                        && (NodeUse.isCordoned(node) || !pod.taints(node).isEmpty()));
+            .allMatch(node ->
+                NodeUse.isControlPlane(node)
+                    && (NodeUse.isCordoned(node) || !pod.taints(node).isEmpty()));
     boolean wantsControlPlane =
         pod.pod().at("/spec/nodeSelector").toString().matches(".*(control-plane|master).*");
     return selected.isEmpty()

@@ -58,11 +58,10 @@ public final class NoRoom implements SchedulingRule {
         lacking.stream()
             .filter(one -> !one.equals(first))
             .limit(3)
-            .map(
-                one ->
-                    isTooLarge(pod, one)
-                        ? Text.of("diagnosis.too-large-also", one, asked(pod, one))
-                        : Text.of("diagnosis.no-room-also", one, asked(pod, one)))
+            .map(one ->
+                isTooLarge(pod, one)
+                    ? Text.of("diagnosis.too-large-also", one, asked(pod, one))
+                    : Text.of("diagnosis.no-room-also", one, asked(pod, one)))
             .toArray(Text[]::new));
   }
 

@@ -36,10 +36,9 @@ final class NodeUse {
   static boolean isControlPlane(ApiObject node) {
     // kubectl reads a node's role from either label.
     return Stream.of("control-plane", "master", "etcd")
-        .anyMatch(
-            role ->
-                node.labels().containsKey("node-role.kubernetes.io/" + role)
-                    || role.equals(node.labels().get("kubernetes.io/role")));
+        .anyMatch(role ->
+            node.labels().containsKey("node-role.kubernetes.io/" + role)
+                || role.equals(node.labels().get("kubernetes.io/role")));
   }
 
   static boolean isFargate(ApiObject node) {

@@ -27,12 +27,11 @@ public final class NodesCordoned implements SchedulingRule {
     }
     List<ApiObject> fitting =
         cordoned.stream()
-            .filter(
-                node ->
-                    NodeDown.of(failure, node).isEmpty()
-                        && pod.taints(node).isEmpty()
-                        && pod.mayFit(node)
-                        && (noOther || !isCordonedForLong(pod, node)))
+            .filter(node ->
+                NodeDown.of(failure, node).isEmpty()
+                    && pod.taints(node).isEmpty()
+                    && pod.mayFit(node)
+                    && (noOther || !isCordonedForLong(pod, node)))
             .toList();
     if (fitting.isEmpty()) {
       return Optional.empty();

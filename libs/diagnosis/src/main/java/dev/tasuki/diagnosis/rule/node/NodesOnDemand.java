@@ -71,11 +71,10 @@ public final class NodesOnDemand implements SchedulingRule {
     return pod.failure()
         .cluster()
         .events(pod.pod())
-        .filter(
-            event ->
-                promisesANode(event)
-                    || event.is("NotTriggerScaleUp")
-                    || (event.is("FailedScheduling") && isKarpenters(event.message())))
+        .filter(event ->
+            promisesANode(event)
+                || event.is("NotTriggerScaleUp")
+                || (event.is("FailedScheduling") && isKarpenters(event.message())))
         .findFirst();
   }
 

@@ -41,17 +41,15 @@ public final class NodesTainted implements SchedulingRule {
     ApiObject node =
         Collections.max(
             nodes,
-            Comparator.comparing(
-                    (ApiObject one) ->
-                        pod.taints(one).stream()
-                            .noneMatch(taint -> taint.startsWith("node-role.kubernetes.io/")))
+            Comparator.comparing((ApiObject one) ->
+                    pod.taints(one).stream()
+                        .noneMatch(taint -> taint.startsWith("node-role.kubernetes.io/")))
                 .thenComparing(
                     one -> Writes.edit(one, "spec.taints").map(Change::at).orElse(Instant.EPOCH)));
     return NodeDown.of(failure, node)
-        .or(
-            () ->
-                Evicted.pressure(failure.situation(), node)
-                    .map(pressure -> failure.suspect(pressure).because(pod.scheduler())))
+        .or(() ->
+            Evicted.pressure(failure.situation(), node)
+                .map(pressure -> failure.suspect(pressure).because(pod.scheduler())))
         .or(() -> Optional.of(suspect(pod, node, nodes)));
   }
 
@@ -94,9 +92,8 @@ public final class NodesTainted implements SchedulingRule {
     boolean joinedLater = node.created().isAfter(failure.workload().resource().created());
     return Writes.edit(node, "spec.taints")
         .filter(edit -> !joinedLater || edit.at().isAfter(node.created().plus(JOINING)))
-        .filter(
-            edit ->
-                new WorkedWithout(failure.situation(), edit.at()).isShownFor(failure.workload()))
+        .filter(edit ->
+            new WorkedWithout(failure.situation(), edit.at()).isShownFor(failure.workload()))
         .isPresent();
   }
 

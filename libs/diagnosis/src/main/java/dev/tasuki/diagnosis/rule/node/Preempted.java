@@ -29,10 +29,8 @@ public final class Preempted implements SchedulingRule {
     String namespace = event.resource().text("/related/namespace");
     Optional<Workload> taker =
         failure.situation().workloads().stream()
-            .filter(
-                one ->
-                    (one.namespace().equals(namespace) && one.named(name))
-                        || isMentioned(one, event))
+            .filter(one ->
+                (one.namespace().equals(namespace) && one.named(name)) || isMentioned(one, event))
             .findFirst();
     String by =
         taker

@@ -12,11 +12,9 @@ public interface SchedulingRule extends PodRule {
   @Override
   default Optional<Suspect> check(Failure failure) {
     return Unplaced.of(failure)
-        .flatMap(
-            pod ->
-                check(pod)
-                    .map(
-                        suspect ->
-                            suspect.because(NodesOnDemand.said(pod)).because(pod.heldByARun())));
+        .flatMap(pod ->
+            check(pod)
+                .map(
+                    suspect -> suspect.because(NodesOnDemand.said(pod)).because(pod.heldByARun())));
   }
 }

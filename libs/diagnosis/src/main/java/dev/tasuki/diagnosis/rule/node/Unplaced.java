@@ -64,10 +64,9 @@ public record Unplaced(Failure failure, String message) {
     return failure
         .cluster()
         .all("Node")
-        .filter(
-            node ->
-                ApiSelectors.has(pod().at("/spec/nodeSelector"), node.labels())
-                    && ApiSelectors.admits(affinity(), node))
+        .filter(node ->
+            ApiSelectors.has(pod().at("/spec/nodeSelector"), node.labels())
+                && ApiSelectors.admits(affinity(), node))
         .toList();
   }
 
@@ -88,10 +87,9 @@ public record Unplaced(Failure failure, String message) {
     List<ApiObject> eligible = eligible();
     List<ApiObject> meant =
         eligible.stream()
-            .filter(
-                node ->
-                    !NodeUse.isFargate(node)
-                        && !(NodeUse.isCordoned(node) && NodeUse.isCordonedOnPurpose(node)))
+            .filter(node ->
+                !NodeUse.isFargate(node)
+                    && !(NodeUse.isCordoned(node) && NodeUse.isCordonedOnPurpose(node)))
             .toList();
     return meant.isEmpty() ? eligible : meant;
   }
@@ -99,24 +97,21 @@ public record Unplaced(Failure failure, String message) {
   /** The taints that keep it from a node, as KEY:EFFECT, without that of a cordon. */
   List<String> taints(ApiObject node) {
     return node.list("/spec/taints").stream()
-        .filter(
-            taint ->
-                !taint.path("effect").asText().equals("PreferNoSchedule")
-                    && !NodeUse.isCordonTaint(taint))
-        .filter(
-            taint ->
-                pod().list("/spec/tolerations").stream()
-                    .noneMatch(toleration -> tolerates(toleration, taint)))
+        .filter(taint ->
+            !taint.path("effect").asText().equals("PreferNoSchedule")
+                && !NodeUse.isCordonTaint(taint))
+        .filter(taint ->
+            pod().list("/spec/tolerations").stream()
+                .noneMatch(toleration -> tolerates(toleration, taint)))
         .map(taint -> taint.path("key").asText() + ":" + taint.path("effect").asText())
         .toList();
   }
 
   private static boolean tolerates(JsonNode toleration, JsonNode taint) {
     return Stream.of("key", "effect")
-            .allMatch(
-                field ->
-                    toleration.path(field).asText().isEmpty()
-                        || toleration.path(field).equals(taint.path(field)))
+            .allMatch(field ->
+                toleration.path(field).asText().isEmpty()
+                    || toleration.path(field).equals(taint.path(field)))
         && (toleration.path("operator").asText().equals("Exists")
             || toleration.path("value").asText().equals(taint.path("value").asText()));
   }
@@ -139,11 +134,10 @@ public record Unplaced(Failure failure, String message) {
     JsonNode has = node.at("/status/allocatable");
     return !has.isObject()
         || requestedResources().stream()
-            .allMatch(
-                resource ->
-                    failure.pod().requested(resource)
-                            + there.stream().mapToDouble(one -> one.requested(resource)).sum()
-                        <= ApiFields.quantity(has.path(resource).asText()));
+            .allMatch(resource ->
+                failure.pod().requested(resource)
+                        + there.stream().mapToDouble(one -> one.requested(resource)).sum()
+                    <= ApiFields.quantity(has.path(resource).asText()));
   }
 
   private boolean excludes(Pod other) {

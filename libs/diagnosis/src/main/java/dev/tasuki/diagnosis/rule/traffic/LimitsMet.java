@@ -124,10 +124,9 @@ record LimitsMet(WorkloadLogs logs, List<LogEvent> limited) {
         loads().filter(one -> one.client().equals(client)).mapToLong(RequestLoad::ofClient).sum();
     String name =
         logs.situation().workloads().stream()
-            .filter(
-                one ->
-                    one.live().stream()
-                        .anyMatch(pod -> pod.resource().text("/status/podIP").equals(client)))
+            .filter(one ->
+                one.live().stream()
+                    .anyMatch(pod -> pod.resource().text("/status/podIP").equals(client)))
             .findFirst()
             .map(one -> client + " (" + one + ")")
             .orElse(client);

@@ -126,14 +126,13 @@ record ManyFailures(WorkloadLogs logs) {
         logs.logged(LogEvent.Role.REMARK)
             .filter(one -> one.event().level() != LogLevel.INFO)
             .filter(one -> FAILURE.matcher(one.event().text()).find())
-            .map(
-                one ->
-                    new ErrorLine(
-                        one.pod(),
-                        one.container().name(),
-                        one.event(),
-                        ErrorKind.OTHER,
-                        table.find(one.event().whole())));
+            .map(one ->
+                new ErrorLine(
+                    one.pod(),
+                    one.container().name(),
+                    one.event(),
+                    ErrorKind.OTHER,
+                    table.find(one.event().whole())));
     return Stream.concat(errors, others)
         .filter(one -> one.known().filter(KnownError::isEveryday).isEmpty());
   }
@@ -176,10 +175,9 @@ record ManyFailures(WorkloadLogs logs) {
     }
     List<ErrorLine> fresh =
         open.stream()
-            .filter(
-                one ->
-                    isOfAPool(one)
-                        || (one.event().level() != LogLevel.WARNING && (silent || isNew(one))))
+            .filter(one ->
+                isOfAPool(one)
+                    || (one.event().level() != LogLevel.WARNING && (silent || isNew(one))))
             .toList();
     List<ErrorLine> waits =
         fresh.stream().filter(one -> isOfAPool(one) || one.kind() == ErrorKind.TIMEOUT).toList();
@@ -195,10 +193,9 @@ record ManyFailures(WorkloadLogs logs) {
             .min(Comparator.naturalOrder())
             .orElse(most.since());
     return all.stream()
-        .filter(
-            one ->
-                !one.since().isBefore(onset)
-                    || (one.event().count() < WAITS && one.since().plus(HERALD).isAfter(onset)))
+        .filter(one ->
+            !one.since().isBefore(onset)
+                || (one.event().count() < WAITS && one.since().plus(HERALD).isAfter(onset)))
         .min(Comparator.comparing(ErrorLine::since))
         .orElse(most);
   }

@@ -118,12 +118,11 @@ public final class Misrouted {
   /** A gateway's own server errors may only mean that it cannot reach the backend. */
   private static boolean showAnotherDestination(List<Answered> instead, Answered served) {
     return instead.stream()
-        .anyMatch(
-            one ->
-                one.isNotFound()
-                    || (isNewToIt(one)
-                        && one.answers().status() < 502
-                        && !one.logs().callees().contains(served.logs())));
+        .anyMatch(one ->
+            one.isNotFound()
+                || (isNewToIt(one)
+                    && one.answers().status() < 502
+                    && !one.logs().callees().contains(served.logs())));
   }
 
   /** The pod was serving other routes when this one first came. */
@@ -138,11 +137,10 @@ public final class Misrouted {
   /** No replica of the backend has seen the route since, with any outcome. */
   private static boolean isTheLast(Answered served, List<Answered> all) {
     return all.stream()
-        .noneMatch(
-            one ->
-                one.logs().equals(served.logs())
-                    && one.answers().route().equals(served.answers().route())
-                    && one.event().at().isAfter(served.event().at()));
+        .noneMatch(one ->
+            one.logs().equals(served.logs())
+                && one.answers().route().equals(served.answers().route())
+                && one.event().at().isAfter(served.event().at()));
   }
 
   private static LoggedHarm found(Answered served, List<Answered> instead) {
@@ -152,9 +150,8 @@ public final class Misrouted {
     Optional<WorkloadLogs> gateway = gateway(served, instead, onset);
     Optional<Answered> wrong =
         instead.stream()
-            .filter(
-                one ->
-                    !gateway.equals(Optional.of(one.logs())) && one.answers().servedBefore() == 0)
+            .filter(one ->
+                !gateway.equals(Optional.of(one.logs())) && one.answers().servedBefore() == 0)
             .findFirst();
     String route = served.answers().route();
     Text summary =
@@ -226,15 +223,12 @@ public final class Misrouted {
     return situation
         .cluster()
         .all("Ingress", backend.namespace())
-        .filter(
-            one ->
-                Services.ofIngress(one).stream()
-                    .anyMatch(to -> names.contains(to.path("name").asText())))
+        .filter(one ->
+            Services.ofIngress(one).stream()
+                .anyMatch(to -> names.contains(to.path("name").asText())))
         .max(Comparator.comparing(ApiObject::written))
-        .map(
-            one ->
-                new Suspect(CauseKind.INGRESS, one, summary)
-                    .because(Phrases.written(situation, one)))
+        .map(one ->
+            new Suspect(CauseKind.INGRESS, one, summary).because(Phrases.written(situation, one)))
         .orElseGet(() -> new Suspect(CauseKind.WRONG_ADDRESS, backend.resource(), summary))
         .in(wrong.workload())
         .advise(Text.of("diagnosis.misrouted-advice", backend));

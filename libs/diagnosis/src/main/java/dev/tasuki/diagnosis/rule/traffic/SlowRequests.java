@@ -125,10 +125,8 @@ final class SlowRequests {
             .min(Comparator.comparing(SlowRequests::isOfRequests));
     Text summary =
         inner
-            .map(
-                one ->
-                    Text.of(
-                        "diagnosis.slow-operation", source.workload(), Phrases.quoted(one.text())))
+            .map(one ->
+                Text.of("diagnosis.slow-operation", source.workload(), Phrases.quoted(one.text())))
             .orElseGet(() -> Text.of("diagnosis.slow-log", source.workload()));
     Suspect suspect =
         source.suspect(CauseKind.SLOW, "", summary).advise(Text.of("diagnosis.slow-log-advice"));
@@ -181,11 +179,10 @@ final class SlowRequests {
   private static Text told(WorkloadLogs logs, LogEvent event) {
     List<LogEvent> same =
         slow(logs)
-            .filter(
-                one ->
-                    of(event).ofRoute()
-                        ? one.text().equals(event.text())
-                        : LogTemplate.of(one.text()).equals(LogTemplate.of(event.text())))
+            .filter(one ->
+                of(event).ofRoute()
+                    ? one.text().equals(event.text())
+                    : LogTemplate.of(one.text()).equals(LogTemplate.of(event.text())))
             .toList();
     long count = WorkloadLogs.count(same);
     String seconds =

@@ -46,10 +46,9 @@ record WorkloadLogs(Situation situation, Workload workload) {
   private Stream<Logged> logged(Pod pod, LogEvent.Role role) {
     return pod.containers().stream()
         .filter(Container::running)
-        .flatMap(
-            container ->
-                situation.cluster().log(pod, container, false, role).stream()
-                    .map(event -> new Logged(pod, container, event)));
+        .flatMap(container ->
+            situation.cluster().log(pod, container, false, role).stream()
+                .map(event -> new Logged(pod, container, event)));
   }
 
   Stream<LogEvent> events(LogEvent.Role role) {
@@ -95,9 +94,8 @@ record WorkloadLogs(Situation situation, Workload workload) {
     Instant end = lastLine().minusSeconds(1);
     Stream<LogEvent> floods =
         events(LogEvent.Role.SUMMARY)
-            .filter(
-                one ->
-                    status(one) == 0 && one.count() >= ManyFailures.FLOOD && one.at().isAfter(end));
+            .filter(one ->
+                status(one) == 0 && one.count() >= ManyFailures.FLOOD && one.at().isAfter(end));
     return Stream.concat(ordinary().filter(one -> one.count() >= fewest), floods).toList();
   }
 
@@ -128,12 +126,10 @@ record WorkloadLogs(Situation situation, Workload workload) {
         situation.path().stream()
             .filter(one -> !one.isJob())
             .flatMap(one -> one.ready().stream())
-            .filter(
-                pod ->
-                    !workload.pods().contains(pod)
-                        || pod.containers().stream()
-                            .anyMatch(one -> one.spec().has("readinessProbe"))
-                        || pod.readySince().isAfter(event.since().plus(STARTING)))
+            .filter(pod ->
+                !workload.pods().contains(pod)
+                    || pod.containers().stream().anyMatch(one -> one.spec().has("readinessProbe"))
+                    || pod.readySince().isAfter(event.since().plus(STARTING)))
             .map(Pod::readySince);
     Stream<Instant> edits =
         situation.path().stream().flatMap(one -> ConfigEdit.of(situation, one)).map(ConfigEdit::at);

@@ -28,14 +28,13 @@ public final class AutoscalerFails implements ClusterRule {
   @Override
   public Stream<Suspect> check(Situation situation) {
     return situation.examined().stream()
-        .flatMap(
-            workload ->
-                situation
-                    .cluster()
-                    .autoscalers(workload)
-                    .filter(_ -> workload.desired() > 0)
-                    .flatMap(scaler -> check(situation, workload, scaler).stream())
-                    .map(suspect -> suspect.in(workload)));
+        .flatMap(workload ->
+            situation
+                .cluster()
+                .autoscalers(workload)
+                .filter(_ -> workload.desired() > 0)
+                .flatMap(scaler -> check(situation, workload, scaler).stream())
+                .map(suspect -> suspect.in(workload)));
   }
 
   private static Optional<Suspect> check(Situation situation, Workload workload, ApiObject scaler) {
@@ -106,10 +105,9 @@ public final class AutoscalerFails implements ClusterRule {
         .filter(_ -> !workload.lacksPods())
         .map(condition -> Phrases.quoted(condition.path("message").asText()))
         .map(said -> Text.of("diagnosis.scaler-inactive", scaler, workload, said))
-        .map(
-            summary ->
-                new Suspect(CauseKind.AUTOSCALER, scaler, summary)
-                    .because(Phrases.written(situation, scaler))
-                    .advise(Text.of("diagnosis.scaler-inactive-advice")));
+        .map(summary ->
+            new Suspect(CauseKind.AUTOSCALER, scaler, summary)
+                .because(Phrases.written(situation, scaler))
+                .advise(Text.of("diagnosis.scaler-inactive-advice")));
   }
 }

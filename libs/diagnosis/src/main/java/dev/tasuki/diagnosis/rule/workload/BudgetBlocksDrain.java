@@ -24,24 +24,21 @@ public final class BudgetBlocksDrain implements ClusterRule {
   public static List<ApiObject> blocking(Cluster cluster, Workload workload) {
     return cluster
         .all("PodDisruptionBudget", workload.namespace())
-        .filter(
-            budget ->
-                !workload.resource().is("DaemonSet")
-                    && budget.at("/spec/selector").isObject()
-                    && LabelSelectors.fits(budget.at("/spec/selector"), workload.podLabels())
-                    && budget.number("/status/expectedPods") > 0
-                    && budget.number("/status/desiredHealthy")
-                        >= budget.number("/status/expectedPods"))
+        .filter(budget ->
+            !workload.resource().is("DaemonSet")
+                && budget.at("/spec/selector").isObject()
+                && LabelSelectors.fits(budget.at("/spec/selector"), workload.podLabels())
+                && budget.number("/status/expectedPods") > 0
+                && budget.number("/status/desiredHealthy") >= budget.number("/status/expectedPods"))
         .toList();
   }
 
   @Override
   public Stream<Suspect> check(Situation situation) {
     return situation.examined().stream()
-        .flatMap(
-            workload ->
-                blocking(situation.cluster(), workload).stream()
-                    .flatMap(budget -> check(situation, workload, budget).stream()));
+        .flatMap(workload ->
+            blocking(situation.cluster(), workload).stream()
+                .flatMap(budget -> check(situation, workload, budget).stream()));
   }
 
   private static Optional<Suspect> check(Situation situation, Workload workload, ApiObject budget) {

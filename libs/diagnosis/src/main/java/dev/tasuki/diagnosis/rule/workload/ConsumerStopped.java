@@ -64,9 +64,8 @@ public final class ConsumerStopped implements ClusterRule {
 
   private static boolean namesAService(Situation situation, Workload workload) {
     return workload.containers().stream()
-        .flatMap(
-            one ->
-                Stream.of((one.path("command") + " " + one.path("args")).split("[^-a-z0-9]+", -1)))
+        .flatMap(one ->
+            Stream.of((one.path("command") + " " + one.path("args")).split("[^-a-z0-9]+", -1)))
         .anyMatch(
             word -> situation.cluster().find("Service", workload.namespace(), word).isPresent());
   }
@@ -124,10 +123,9 @@ public final class ConsumerStopped implements ClusterRule {
   private static boolean wasStoppedByARun(ApiObject object, Instant stopped) {
     return !object.json().has(ApiObject.REVERTED)
         && object.list("/metadata/managedFields").stream()
-            .anyMatch(
-                entry ->
-                    Writes.writer(entry).equals(Writes.TASUKI)
-                        && ApiFields.time(entry.path("time")).plusSeconds(60).isAfter(stopped));
+            .anyMatch(entry ->
+                Writes.writer(entry).equals(Writes.TASUKI)
+                    && ApiFields.time(entry.path("time")).plusSeconds(60).isAfter(stopped));
   }
 
   /** As after a renaming, or a switch from blue to green. */

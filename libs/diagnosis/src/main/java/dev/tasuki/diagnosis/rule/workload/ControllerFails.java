@@ -41,9 +41,8 @@ public final class ControllerFails implements ClusterRule {
   public static Optional<Text> report(CustomResource controller) {
     return controller
         .complaint()
-        .map(
-            said ->
-                Text.of("diagnosis.controller-reports", controller, Phrases.quoted(said.words())));
+        .map(said ->
+            Text.of("diagnosis.controller-reports", controller, Phrases.quoted(said.words())));
   }
 
   private static Optional<Suspect> check(
@@ -146,10 +145,9 @@ public final class ControllerFails implements ClusterRule {
       Situation situation, CustomResource controller) {
     return controller
         .complaint()
-        .filter(
-            said ->
-                !situation.within(SETTLING, said.since())
-                    && !situation.within(SETTLING, controller.resource().created()));
+        .filter(said ->
+            !situation.within(SETTLING, said.since())
+                && !situation.within(SETTLING, controller.resource().created()));
   }
 
   private static Suspect suspect(Situation situation, CustomResource controller, Text summary) {
@@ -166,14 +164,13 @@ public final class ControllerFails implements ClusterRule {
         .events(object.namespace())
         .filter(event -> event.isWarning() && event.object().equals(controller.shortId()))
         .limit(3)
-        .forEach(
-            event ->
-                suspect.because(
-                    Text.of(
-                        "diagnosis.lead-warning",
-                        controller,
-                        situation.age(event.at()),
-                        Phrases.quoted(event.message()))));
+        .forEach(event ->
+            suspect.because(
+                Text.of(
+                    "diagnosis.lead-warning",
+                    controller,
+                    situation.age(event.at()),
+                    Phrases.quoted(event.message()))));
     return suspect.because(Phrases.edited(situation, object, "spec"));
   }
 }

@@ -43,9 +43,8 @@ public final class CronJobStalls implements ClusterRule {
         situation
             .cluster()
             .events(cronJob)
-            .filter(
-                event ->
-                    REASONS.stream().anyMatch(event::is) && situation.within(FRESH, event.at()))
+            .filter(event ->
+                REASONS.stream().anyMatch(event::is) && situation.within(FRESH, event.at()))
             .findFirst();
     Instant scheduled = ApiFields.time(cronJob.at("/status/lastScheduleTime"));
     Instant started =

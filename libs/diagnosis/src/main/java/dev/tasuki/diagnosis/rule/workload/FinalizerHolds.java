@@ -25,18 +25,14 @@ public final class FinalizerHolds implements ClusterRule {
   @Override
   public Stream<Suspect> check(Situation situation) {
     return situation.cluster().snapshot().objects().stream()
-        .filter(
-            one ->
-                one.namespace().equals(situation.namespace())
-                    || one.id().equals("Namespace/" + situation.namespace()))
-        .filter(
-            one ->
-                situation.subject().wide()
-                    || situation.path().stream()
-                        .anyMatch(
-                            workload ->
-                                workload.resource().equals(one)
-                                    || workload.pods().contains(new Pod(one))))
+        .filter(one ->
+            one.namespace().equals(situation.namespace())
+                || one.id().equals("Namespace/" + situation.namespace()))
+        .filter(one ->
+            situation.subject().wide()
+                || situation.path().stream()
+                    .anyMatch(workload ->
+                        workload.resource().equals(one) || workload.pods().contains(new Pod(one))))
         .flatMap(one -> one.deleted().flatMap(at -> check(situation, one, at)).stream());
   }
 

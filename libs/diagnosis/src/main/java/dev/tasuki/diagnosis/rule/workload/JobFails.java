@@ -35,11 +35,10 @@ public final class JobFails implements WorkloadRule {
     }
     Optional<Failure> last =
         Failure.of(situation, job)
-            .or(
-                () ->
-                    job.pods().stream()
-                        .max(Pod.bySeverity())
-                        .map(pod -> new Failure(situation, job, pod, pod.worst())));
+            .or(() ->
+                job.pods().stream()
+                    .max(Pod.bySeverity())
+                    .map(pod -> new Failure(situation, job, pod, pod.worst())));
     Suspect suspect =
         failed
             .map(condition -> failed(situation, job, condition))

@@ -28,12 +28,11 @@ public final class PodFailed implements WorkloadRule {
       return Optional.empty();
     }
     return workload.pods().stream()
-        .filter(
-            pod ->
-                pod.failed()
-                    && !pod.evicted()
-                    && !verdict(pod).isEmpty()
-                    && situation.recent(pod.ended()))
+        .filter(pod ->
+            pod.failed()
+                && !pod.evicted()
+                && !verdict(pod).isEmpty()
+                && situation.recent(pod.ended()))
         .max(Comparator.comparing(Pod::ended))
         .map(pod -> suspect(new Failure(situation, workload, pod, pod.worst())));
   }

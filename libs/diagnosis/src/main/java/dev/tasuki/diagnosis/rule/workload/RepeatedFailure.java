@@ -92,10 +92,9 @@ record RepeatedFailure(Situation situation, Workload job, JsonNode condition) {
     Optional<ApiObject> later =
         jobsOfItsCronJob()
             .filter(other -> other.created().isAfter(job.resource().created()))
-            .filter(
-                other ->
-                    other.condition("Complete", "True").isPresent()
-                        || other.condition("Failed", "True").isPresent())
+            .filter(other ->
+                other.condition("Complete", "True").isPresent()
+                    || other.condition("Failed", "True").isPresent())
             .max(Comparator.comparing(ApiObject::created));
     if (later.isPresent()) {
       return later.get().condition("Complete", "True").isPresent();
@@ -105,12 +104,11 @@ record RepeatedFailure(Situation situation, Workload job, JsonNode condition) {
     boolean newTemplate =
         cluster
             .find(job.namespace(), job.resource().owner())
-            .filter(
-                owner ->
-                    owner.is("CronJob")
-                        && !owner
-                            .at("/spec/jobTemplate/spec/template/spec")
-                            .equals(job.template().path("spec")))
+            .filter(owner ->
+                owner.is("CronJob")
+                    && !owner
+                        .at("/spec/jobTemplate/spec/template/spec")
+                        .equals(job.template().path("spec")))
             .flatMap(cronJob -> Writes.edit(cronJob, "spec.jobTemplate"))
             .filter(edit -> edit.at().isAfter(job.resource().created()))
             .isPresent();

@@ -24,12 +24,11 @@ public final class SidecarKeepsJobOpen implements WorkloadRule {
       List<String> ended =
           plain.stream()
               .filter(Container::completed)
-              .filter(
-                  one ->
-                      asked
-                          || !situation.within(
-                              Duration.ofMinutes(1),
-                              ApiFields.time(one.status().at("/state/terminated/finishedAt"))))
+              .filter(one ->
+                  asked
+                      || !situation.within(
+                          Duration.ofMinutes(1),
+                          ApiFields.time(one.status().at("/state/terminated/finishedAt"))))
               .map(Container::name)
               .toList();
       List<String> running =

@@ -26,18 +26,17 @@ public final class Unavailable implements WorkloadRule {
             .vague()
             .in(workload)
             .advise(Text.of("diagnosis.unavailable-advice", workload, workload.namespace()));
-    failure.ifPresent(
-        one ->
-            suspect
-                .at(one.pod().name(), one.container().name())
-                .because(
-                    Text.of(
-                        "diagnosis.pod-state",
-                        one.pod(),
-                        situation.age(one.pod().resource().created()),
-                        one.container().waiting().isEmpty()
-                            ? one.pod().resource().text("/status/phase")
-                            : one.container().waiting())));
+    failure.ifPresent(one ->
+        suspect
+            .at(one.pod().name(), one.container().name())
+            .because(
+                Text.of(
+                    "diagnosis.pod-state",
+                    one.pod(),
+                    situation.age(one.pod().resource().created()),
+                    one.container().waiting().isEmpty()
+                        ? one.pod().resource().text("/status/phase")
+                        : one.container().waiting())));
     return Optional.of(suspect);
   }
 }

@@ -19,14 +19,10 @@ final class ProxiedServers {
                 .flatMap(system -> system.setting("url").stream()),
             configuration.api().issuers().values().stream().map(issuer -> issuer.url()),
             configuration.accounts().values().stream()
-                .flatMap(
-                    account ->
-                        account.regions().stream()
-                            .map(
-                                region ->
-                                    account
-                                        .endpoint()
-                                        .orElse("https://sts." + region + ".amazonaws.com"))),
+                .flatMap(account ->
+                    account.regions().stream()
+                        .map(region ->
+                            account.endpoint().orElse("https://sts." + region + ".amazonaws.com"))),
             Stream.of("https://" + configuration.temporal().address()))
         .flatMap(Function.identity())
         .map(URI::create)

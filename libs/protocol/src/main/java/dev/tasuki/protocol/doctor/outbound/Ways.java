@@ -74,13 +74,12 @@ public final class Ways {
   private Diagnosis askProxy() {
     String settings = proxy();
     return refusal()
-        .map(
-            refusal ->
-                Diagnosis.degraded(
-                    PROXY,
-                    Text.of("checkup.outbound.with-way", refusal.text().in(language), settings)
-                        .in(language),
-                    refusal.advice().in(language)))
+        .map(refusal ->
+            Diagnosis.degraded(
+                PROXY,
+                Text.of("checkup.outbound.with-way", refusal.text().in(language), settings)
+                    .in(language),
+                refusal.advice().in(language)))
         .orElseGet(() -> Diagnosis.good(PROXY, settings));
   }
 
@@ -139,17 +138,16 @@ public final class Ways {
             ? refusal().map(refusal -> refusal.advice().in(language))
             : Optional.empty();
     return found.stream()
-        .map(
-            one ->
-                one.wrong() || one.equals(found.getFirst())
-                    ? new Diagnosis(
-                        one.part(),
-                        one.condition(),
-                        Text.of("checkup.outbound.with-way", one.text(), route.in(language))
-                            .in(language),
-                        fixOfProxy.filter(_ -> one.wrong()).or(one::fix),
-                        one.timedOut())
-                    : one)
+        .map(one ->
+            one.wrong() || one.equals(found.getFirst())
+                ? new Diagnosis(
+                    one.part(),
+                    one.condition(),
+                    Text.of("checkup.outbound.with-way", one.text(), route.in(language))
+                        .in(language),
+                    fixOfProxy.filter(_ -> one.wrong()).or(one::fix),
+                    one.timedOut())
+                : one)
         .toList();
   }
 

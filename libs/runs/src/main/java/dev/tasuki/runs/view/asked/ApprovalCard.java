@@ -74,16 +74,15 @@ public record ApprovalCard(
     List<ShownScript> scripts = scripts(run, request, language);
     List<AskedChange> changes =
         request.steps().stream()
-            .map(
-                step ->
-                    AskedChange.of(
-                            step,
-                            title(run, step.path(), step.action(), language),
-                            sameDryRun,
-                            language,
-                            times)
-                        .forItems(
-                            run.leftOut().isPresent() ? loops.itemsLike(step.path()) : 1, language))
+            .map(step ->
+                AskedChange.of(
+                        step,
+                        title(run, step.path(), step.action(), language),
+                        sameDryRun,
+                        language,
+                        times)
+                    .forItems(
+                        run.leftOut().isPresent() ? loops.itemsLike(step.path()) : 1, language))
             .toList();
     return new ApprovalCard(
         request.ask(),
@@ -268,12 +267,11 @@ public record ApprovalCard(
     Map<String, ExcludedApprover.Why> once = new LinkedHashMap<>();
     all.stream()
         .filter(one -> !one.person().contains(":"))
-        .forEach(
-            one ->
-                once.merge(
-                    one.person(),
-                    one.why(),
-                    (first, next) -> next == ExcludedApprover.Why.REQUESTER ? next : first));
+        .forEach(one ->
+            once.merge(
+                one.person(),
+                one.why(),
+                (first, next) -> next == ExcludedApprover.Why.REQUESTER ? next : first));
     return once.entrySet().stream()
         .map(one -> Text.of("asked.excluded." + one.getValue().word(), one.getKey()).in(language))
         .toList();

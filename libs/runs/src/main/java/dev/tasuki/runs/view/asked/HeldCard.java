@@ -62,13 +62,12 @@ public record HeldCard(String headline, String why, List<Way> ways, List<CardRow
       String key = "asked.retry." + retry.kind();
       List<Text> names =
           retry.repeats().stream()
-              .map(
-                  path ->
-                      run.changes().stream()
-                          .filter(it -> it.path().equals(path))
-                          .findFirst()
-                          .map(it -> ChangeLine.name(run, it, language))
-                          .orElseGet(() -> StepHeading.named(run, path, language)))
+              .map(path ->
+                  run.changes().stream()
+                      .filter(it -> it.path().equals(path))
+                      .findFirst()
+                      .map(it -> ChangeLine.name(run, it, language))
+                      .orElseGet(() -> StepHeading.named(run, path, language)))
               .map(Text::literal)
               .toList();
       return Text.exists(key)

@@ -25,12 +25,11 @@ record LoopRows(OpenApproval request, Locale language) {
     rows.add(CardRow.Place.SUBJECT, "stops", lines(loop -> Stream.of(stops(loop))));
     request
         .window()
-        .map(
-            it ->
-                Text.of(
-                    "asked.items.window",
-                    DurationText.write(it.longest()),
-                    DurationText.write(it.standstill())))
+        .map(it ->
+            Text.of(
+                "asked.items.window",
+                DurationText.write(it.longest()),
+                DurationText.write(it.standstill())))
         .ifPresent(it -> rows.add(CardRow.Place.SUBJECT, "window", it.in(language)));
   }
 
@@ -50,15 +49,14 @@ record LoopRows(OpenApproval request, Locale language) {
   private static Stream<Text> items(CoveredLoop loop) {
     return loop.groups().stream()
         .limit(1)
-        .map(
-            usual -> {
-              String named = String.join(", ", usual.names());
-              int more = loop.items() - usual.names().size();
-              return Text.of(
-                  "asked.items.list",
-                  loop.items(),
-                  more == 0 ? Text.literal(named) : Text.of("view.items.names", named, more));
-            });
+        .map(usual -> {
+          String named = String.join(", ", usual.names());
+          int more = loop.items() - usual.names().size();
+          return Text.of(
+              "asked.items.list",
+              loop.items(),
+              more == 0 ? Text.literal(named) : Text.of("view.items.names", named, more));
+        });
   }
 
   /** Without a majority, no item is an exception. */

@@ -51,9 +51,8 @@ public record ScriptCard(String title, List<Listing> listings) {
     if (ScriptRules.applyTo(action)) {
       other
           .keySet()
-          .removeIf(
-              name ->
-                  CODE.contains(name) || VARIABLES.contains(name) || name.equals(RunScript.FILES));
+          .removeIf(name ->
+              CODE.contains(name) || VARIABLES.contains(name) || name.equals(RunScript.FILES));
       if (other.get("exitCodes") instanceof List<?> codes && Set.copyOf(codes).size() == 256) {
         other.put("exitCodes", "0-255");
       }
@@ -158,12 +157,11 @@ public record ScriptCard(String title, List<Listing> listings) {
       values.computeIfAbsent(fact, _ -> step.facts().get(fact));
     }
     List<String> lines = new ArrayList<>();
-    values.forEach(
-        (name, value) ->
-            lines.add(
-                label(name, language)
-                    + ": "
-                    + pending(value, language).orElse(VisibleText.of(value.toString()))));
+    values.forEach((name, value) ->
+        lines.add(
+            label(name, language)
+                + ": "
+                + pending(value, language).orElse(VisibleText.of(value.toString()))));
     // A worker reports them as one text, such as the image or the working directory.
     if (step.facts().get(RunScript.DETAILS) instanceof String details && !details.isEmpty()) {
       lines.add(
@@ -182,13 +180,10 @@ public record ScriptCard(String title, List<Listing> listings) {
     List<String> lines = new ArrayList<>();
     for (String input : VARIABLES) {
       if (step.input().get(input) instanceof Map<?, ?> values) {
-        values.forEach(
-            (name, value) -> {
-              String line =
-                  name + "=" + pending(value, language).orElse(Json.write(value.toString()));
-              lines.add(
-                  input.equals("env") ? line : Text.of("asked.script.secret", line).in(language));
-            });
+        values.forEach((name, value) -> {
+          String line = name + "=" + pending(value, language).orElse(Json.write(value.toString()));
+          lines.add(input.equals("env") ? line : Text.of("asked.script.secret", line).in(language));
+        });
       }
     }
     if (step.input().get(RunScript.FILES) instanceof Map<?, ?> files) {

@@ -74,13 +74,12 @@ public record ChangeLine(
   private static Stream<Text> tries(RunChange change) {
     return change.tries().stream()
         .filter(_ -> change.tries().size() > 1)
-        .map(
-            it ->
-                Text.of(
-                    it.undo() == UndoState.UNDONE ? "view.change.try-undone" : "view.change.try",
-                    it.at().truncatedTo(ChronoUnit.SECONDS),
-                    it.on().isEmpty() ? "" : " · " + String.join(" ", it.on()),
-                    outcome(it.outcome())));
+        .map(it ->
+            Text.of(
+                it.undo() == UndoState.UNDONE ? "view.change.try-undone" : "view.change.try",
+                it.at().truncatedTo(ChronoUnit.SECONDS),
+                it.on().isEmpty() ? "" : " · " + String.join(" ", it.on()),
+                outcome(it.outcome())));
   }
 
   private static Text doubt(RunView run, RunChange change) {

@@ -199,14 +199,13 @@ public record RunCard(
   private static String queued(RunLock lock, Locale language) {
     return lock.holder()
         .filter(_ -> lock.place() > 0)
-        .map(
-            by ->
-                Text.of(
-                        "view.waiting.lock",
-                        RunLock.shown(lock.key()),
-                        Integer.toString(lock.place()),
-                        by)
-                    .in(language))
+        .map(by ->
+            Text.of(
+                    "view.waiting.lock",
+                    RunLock.shown(lock.key()),
+                    Integer.toString(lock.place()),
+                    by)
+                .in(language))
         .orElseGet(
             () -> Text.of("view.waiting.lock.asked", RunLock.shown(lock.key())).in(language));
   }

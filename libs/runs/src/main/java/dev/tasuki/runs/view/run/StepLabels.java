@@ -82,13 +82,10 @@ final class StepLabels {
     }
     return find(view, change.path())
         .map(StepLabels::translated)
-        .or(
-            () ->
-                Optional.of(
-                    translated(
-                        language ->
-                            StepHeading.untitled(
-                                "action", change.action(), change.path(), language))));
+        .or(() ->
+            Optional.of(
+                translated(language ->
+                    StepHeading.untitled("action", change.action(), change.path(), language))));
   }
 
   /** The tree lacks guards, and an undo that has not begun. They are called after their step. */
@@ -127,10 +124,8 @@ final class StepLabels {
     return view.open().held().stream()
         .filter(held -> held.path().equals(path) && !held.action().isEmpty())
         .findFirst()
-        .map(
-            held ->
-                translated(
-                    language -> StepHeading.untitled("action", held.action(), path, language)));
+        .map(held ->
+            translated(language -> StepHeading.untitled("action", held.action(), path, language)));
   }
 
   private static Optional<StepView> find(RunView view, String path) {

@@ -164,28 +164,26 @@ public final class StepTitles {
   public SortedMap<String, Text> neededFor(List<Text> texts, List<String> labels) {
     SortedMap<String, Text> needed = new TreeMap<>();
     StepTitles noting =
-        new StepTitles(
-            label -> {
-              Optional<Text> title = titles.apply(label);
-              title.ifPresent(it -> needed.put(label, it));
-              return title;
-            });
+        new StepTitles(label -> {
+          Optional<Text> title = titles.apply(label);
+          title.ifPresent(it -> needed.put(label, it));
+          return title;
+        });
     texts.forEach(noting::in);
     labels.forEach(noting::name);
     return needed;
   }
 
   private Text in(Text text, boolean mayBeginWithStep) {
-    return text.edited(
-        (key, index, argument) -> {
-          if (!argument.isLiteral()) {
-            return OF_A_CHILD.contains(key)
-                ? OF_UNKNOWN_STEPS.in(argument)
-                : in(argument, mayBeginWithStep && AROUND_A_MESSAGE.contains(key));
-          }
-          boolean begins = mayBeginWithStep && index == 0 && afterAStep.contains(key);
-          return begins ? name(argument.english()) : argument(key, index, argument);
-        });
+    return text.edited((key, index, argument) -> {
+      if (!argument.isLiteral()) {
+        return OF_A_CHILD.contains(key)
+            ? OF_UNKNOWN_STEPS.in(argument)
+            : in(argument, mayBeginWithStep && AROUND_A_MESSAGE.contains(key));
+      }
+      boolean begins = mayBeginWithStep && index == 0 && afterAStep.contains(key);
+      return begins ? name(argument.english()) : argument(key, index, argument);
+    });
   }
 
   /** The steps of a loop's items share their titles, so each title is said once, with a count. */
@@ -195,9 +193,8 @@ public final class StepTitles {
     return Text.join(
         ", ",
         counts.entrySet().stream()
-            .map(
-                it ->
-                    it.getValue() == 1 ? it.getKey() : Text.join(" ×", it.getKey(), it.getValue()))
+            .map(it ->
+                it.getValue() == 1 ? it.getKey() : Text.join(" ×", it.getKey(), it.getValue()))
             .toList());
   }
 

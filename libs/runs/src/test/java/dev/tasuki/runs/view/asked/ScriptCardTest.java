@@ -23,13 +23,12 @@ class ScriptCardTest {
   void aScriptThatTwoDifferentStepsShareNamesBoth(String titles, String expected) {
     List<ShownScript> steps =
         Stream.of(titles.split(";"))
-            .map(
-                title ->
-                    new ShownScript(
-                        title,
-                        "script.run",
-                        new TreeMap<>(Map.of("script", "appctl start")),
-                        new TreeMap<>()))
+            .map(title ->
+                new ShownScript(
+                    title,
+                    "script.run",
+                    new TreeMap<>(Map.of("script", "appctl start")),
+                    new TreeMap<>()))
             .toList();
 
     assertThat(ScriptCard.of(steps, Locale.ENGLISH))

@@ -217,16 +217,16 @@ final class SshShellsIT {
       delimiter = '|',
       textBlock =
           """
-      web <stranger>                                      | has changed
-      [web]:<port> <stranger>web <own>                    | has changed
-      web <authority>                                     | has changed
-      [web]:1 <own>web2 <own>                             | has no host key
-      @cert-authority *,!web <authority>                  | has no host key
-      @cert-authority * <own>                             | no authority
-      @cert-authority * <authority>@revoked * <own>       | revokes
-      @cert-authority * <authority>@revoked * <authority> | revokes
-      web <own>@revoked * <own>                           | revokes
-      """)
+          web <stranger>                                      | has changed
+          [web]:<port> <stranger>web <own>                    | has changed
+          web <authority>                                     | has changed
+          [web]:1 <own>web2 <own>                             | has no host key
+          @cert-authority *,!web <authority>                  | has no host key
+          @cert-authority * <own>                             | no authority
+          @cert-authority * <authority>@revoked * <own>       | revokes
+          @cert-authority * <authority>@revoked * <authority> | revokes
+          web <own>@revoked * <own>                           | revokes
+          """)
   void anyOtherHostIsRefusedBeforeTheLogin(String lines, String message) throws IOException {
     know(lines);
     int logged = web.log().length();
@@ -360,14 +360,13 @@ final class SshShellsIT {
   @Test
   void nothingIsSentIfTheFenceThrows() {
     RunbookException fenced = new RunbookException(RunbookError.FENCED, "too late");
-    assertThatThrownBy(
-            () ->
-                run(
-                    "echo ran >/srv/fenced",
-                    PATIENCE,
-                    () -> {
-                      throw fenced;
-                    }))
+    assertThatThrownBy(() ->
+            run(
+                "echo ran >/srv/fenced",
+                PATIENCE,
+                () -> {
+                  throw fenced;
+                }))
         .isSameAs(fenced);
     assertThat(run("test -e /srv/fenced").exitStatus()).isOne();
   }
@@ -437,14 +436,13 @@ final class SshShellsIT {
   }
 
   private void assertUnsent(RunbookError error, String message) {
-    assertThatThrownBy(
-            () ->
-                run(
-                    "true",
-                    PATIENCE,
-                    () -> {
-                      throw new AssertionError("about to send");
-                    }))
+    assertThatThrownBy(() ->
+            run(
+                "true",
+                PATIENCE,
+                () -> {
+                  throw new AssertionError("about to send");
+                }))
         .hasMessageContaining(message)
         .isInstanceOfSatisfying(
             RunbookException.class, e -> assertThat(e.error()).isEqualTo(error));

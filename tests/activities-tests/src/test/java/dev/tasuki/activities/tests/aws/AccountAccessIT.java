@@ -284,24 +284,22 @@ class AccountAccessIT {
     List<String> callers = new ArrayList<>();
 
     String output =
-        inAnAction(
-            (context, _) -> {
-              Context.AwsCredentials given = context.aws().credentials();
-              String token = given.sessionToken().orElseThrow();
-              try (StsClient sts =
-                  StsClient.builder()
-                      .httpClientBuilder(AwsHttp.builder(Outbound.UNSET))
-                      .region(Region.of(context.aws().region()))
-                      .endpointOverride(given.endpoint().orElseThrow())
-                      .credentialsProvider(
-                          () ->
-                              AwsSessionCredentials.create(
-                                  given.accessKeyId(), given.secretAccessKey(), token))
-                      .build()) {
-                callers.add(sts.getCallerIdentity().arn().replaceFirst(".*/tasuki-", ""));
-              }
-              return given.secretAccessKey() + " " + token;
-            });
+        inAnAction((context, _) -> {
+          Context.AwsCredentials given = context.aws().credentials();
+          String token = given.sessionToken().orElseThrow();
+          try (StsClient sts =
+              StsClient.builder()
+                  .httpClientBuilder(AwsHttp.builder(Outbound.UNSET))
+                  .region(Region.of(context.aws().region()))
+                  .endpointOverride(given.endpoint().orElseThrow())
+                  .credentialsProvider(() ->
+                      AwsSessionCredentials.create(
+                          given.accessKeyId(), given.secretAccessKey(), token))
+                  .build()) {
+            callers.add(sts.getCallerIdentity().arn().replaceFirst(".*/tasuki-", ""));
+          }
+          return given.secretAccessKey() + " " + token;
+        });
 
     assertThat(output).contains("[secret] [secret]");
     assertThat(callers)
@@ -309,13 +307,12 @@ class AccountAccessIT {
     assertThat(assumed("SourceIdentity")).containsOnly("approved-by=aiko");
     assertThat(assumed("Policy")).allMatch(policy -> policy.contains("sqs:CreateQueue"));
     assertThat(
-            inAnAction(
-                (context, applies) -> {
-                  if (applies) {
-                    context.aws().change("sqs", "CreateQueue", Map.of("queueName", "own-action"));
-                  }
-                  return context.aws().readAll("sqs", "ListQueues", Map.of(), 100).toString();
-                }))
+            inAnAction((context, applies) -> {
+              if (applies) {
+                context.aws().change("sqs", "CreateQueue", Map.of("queueName", "own-action"));
+              }
+              return context.aws().readAll("sqs", "ListQueues", Map.of(), 100).toString();
+            }))
         .contains("/own-action");
   }
 
@@ -324,23 +321,18 @@ class AccountAccessIT {
     Map<String, Object> stop = AccountUnderTest.call(STOP).params();
     shop.approvedId = "210987654321";
 
-    assertThatThrownBy(
-            () ->
-                inAnAction(
-                    (context, _) -> context.aws().read("ec2", "StopInstances", stop).toString()))
+    assertThatThrownBy(() ->
+            inAnAction((context, _) -> context.aws().read("ec2", "StopInstances", stop).toString()))
         .hasMessageContaining("can change something");
-    assertThatThrownBy(
-            () ->
-                inAnAction(
-                    (context, _) -> context.aws().change("ec2", "StopInstances", stop).toString()))
+    assertThatThrownBy(() ->
+            inAnAction(
+                (context, _) -> context.aws().change("ec2", "StopInstances", stop).toString()))
         .hasMessageContaining("only apply");
     assertThatThrownBy(() -> inAnAction((context, _) -> context.aws().credentials().accessKeyId()))
         .hasMessageContaining("meant for account");
-    assertThatThrownBy(
-            () ->
-                inAnAction(
-                    (context, _) ->
-                        context.aws().inRegion("us-west-2").credentials().accessKeyId()))
+    assertThatThrownBy(() ->
+            inAnAction(
+                (context, _) -> context.aws().inRegion("us-west-2").credentials().accessKeyId()))
         .hasMessageContaining("allows eu-west-1");
     assertThat(shop.asked("StopInstances")).isEmpty();
   }

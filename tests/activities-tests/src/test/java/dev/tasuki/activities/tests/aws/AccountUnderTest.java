@@ -36,7 +36,8 @@ final class AccountUnderTest implements AutoCloseable {
   static final String ROLES =
       """
       read: { role: "arn:aws:iam::123456789012:role/tasuki-read" }, \
-      change: { role: "arn:aws:iam::123456789012:role/ops/tasuki-change", external-id: "env:OUTER" }""";
+      change: { role: "arn:aws:iam::123456789012:role/ops/tasuki-change", external-id: "env:OUTER" }\
+      """;
 
   final FakeAws aws;
   final TasukiConfiguration configuration;

@@ -73,40 +73,40 @@ class ChangeLimitsIT {
       delimiter = '|',
       textBlock =
           """
-      ec2 StopInstances instanceIds: [i-00000001, i-0000dead] | has the tag
-      ec2 DeleteTags resources: [i-0000dead] | has the tag
-      ec2 DeleteSecurityGroup groupName: kept | give the id
-      ec2 StopInstances instanceIds: [i-00000001, i-00000002, i-00000003] | targets-per-step allows 2
-      autoscaling TerminateInstanceInAutoScalingGroup instanceId: i-00000001 | "kept" has the tag
-      autoscaling DeleteTags tags: [{ resourceId: kept, key: keep }] | has the tag
-      rds RebootDBInstance dbInstanceIdentifier: KEPT | has the tag
-      rds RemoveTagsFromResource resourceName: "arn:aws:rds:eu-west-1:123456789012:db:kept" | has the tag
-      resourcegroupstaggingapi UntagResources resourceARNList: ["arn:aws:rds:eu-west-1:123456789012:db:kept"] | has the tag
-      sqs PurgeQueue queueUrl: "http://127.0.0.1/123456789012/jobs" | has the tag
-      lambda DeleteFunction functionName: "kept:3" | has the tag
-      secretsmanager DeleteSecret secretId: a/b | has the tag
-      eks DeleteNodegroup clusterName: prod, nodegroupName: kept | has the tag
-      route53 DeleteHostedZone id: /hostedzone/Z1 | has the tag
-      s3 DeleteObject bucket: kept, key: a | has the tag
-          s3 CopyObject sourceBucket: other, sourceKey: a, destinationBucket: kept, destinationKey: a | has the tag
-      s3 DeleteObjects bucket: other, delete: { objects: [{ key: a }, { key: b }, { key: c }] } | makes 3 targets
-      dynamodb ExecuteStatement statement: DELETE FROM kept | names its tables
-          iam DeleteRole roleName: kept | has the tag
-      iam DeleteRole roleName: TASUKI-change | Tasuki itself
-      iam DeleteRole roleName: worker | Tasuki itself
-      iam DeleteAccessKey accessKeyId: AKIA1 | without "userName"
-      iam SetDefaultPolicyVersion policyArn: "arn:aws:iam::123456789012:policy/p", versionId: v1 | Tasuki itself
-      iam DeleteLoginProfile userName: Emergency-2 | break-glass
-      iam DeleteGroupPolicy groupName: admins, policyName: p | break-glass
-      iam DeleteServiceLinkedRole roleName: AWSServiceRoleForRDS | service-linked
-      eks DeleteAccessEntry clusterName: prod, principalArn: "arn:aws:iam::123456789012:role/x/emergency-1" | break-glass
-      organizations CloseAccount accountId: "999999999999" | the account "audit"
-      sns DeleteTopic topicArn: "arn:aws:sns:eu-west-1:999999999999:t" | the account "audit"
-      sns DeleteTopic topicArn: "arn:aws-cn:sns:cn-north-1:123456789012:t" | outside the partition
-      ssm SendCommand documentName: AWS-RunShellScript, instanceIds: [i-00000001] | ssm-documents
-      ssm SendCommand documentName: Prune, targets: [{ key: "tag:a", values: [b] }] | cannot be counted
-      ssm SendCommand documentName: Prune, instanceIds: [i-0000dead] | has the tag
-      """)
+          ec2 StopInstances instanceIds: [i-00000001, i-0000dead] | has the tag
+          ec2 DeleteTags resources: [i-0000dead] | has the tag
+          ec2 DeleteSecurityGroup groupName: kept | give the id
+          ec2 StopInstances instanceIds: [i-00000001, i-00000002, i-00000003] | targets-per-step allows 2
+          autoscaling TerminateInstanceInAutoScalingGroup instanceId: i-00000001 | "kept" has the tag
+          autoscaling DeleteTags tags: [{ resourceId: kept, key: keep }] | has the tag
+          rds RebootDBInstance dbInstanceIdentifier: KEPT | has the tag
+          rds RemoveTagsFromResource resourceName: "arn:aws:rds:eu-west-1:123456789012:db:kept" | has the tag
+          resourcegroupstaggingapi UntagResources resourceARNList: ["arn:aws:rds:eu-west-1:123456789012:db:kept"] | has the tag
+          sqs PurgeQueue queueUrl: "http://127.0.0.1/123456789012/jobs" | has the tag
+          lambda DeleteFunction functionName: "kept:3" | has the tag
+          secretsmanager DeleteSecret secretId: a/b | has the tag
+          eks DeleteNodegroup clusterName: prod, nodegroupName: kept | has the tag
+          route53 DeleteHostedZone id: /hostedzone/Z1 | has the tag
+          s3 DeleteObject bucket: kept, key: a | has the tag
+              s3 CopyObject sourceBucket: other, sourceKey: a, destinationBucket: kept, destinationKey: a | has the tag
+          s3 DeleteObjects bucket: other, delete: { objects: [{ key: a }, { key: b }, { key: c }] } | makes 3 targets
+          dynamodb ExecuteStatement statement: DELETE FROM kept | names its tables
+              iam DeleteRole roleName: kept | has the tag
+          iam DeleteRole roleName: TASUKI-change | Tasuki itself
+          iam DeleteRole roleName: worker | Tasuki itself
+          iam DeleteAccessKey accessKeyId: AKIA1 | without "userName"
+          iam SetDefaultPolicyVersion policyArn: "arn:aws:iam::123456789012:policy/p", versionId: v1 | Tasuki itself
+          iam DeleteLoginProfile userName: Emergency-2 | break-glass
+          iam DeleteGroupPolicy groupName: admins, policyName: p | break-glass
+          iam DeleteServiceLinkedRole roleName: AWSServiceRoleForRDS | service-linked
+          eks DeleteAccessEntry clusterName: prod, principalArn: "arn:aws:iam::123456789012:role/x/emergency-1" | break-glass
+          organizations CloseAccount accountId: "999999999999" | the account "audit"
+          sns DeleteTopic topicArn: "arn:aws:sns:eu-west-1:999999999999:t" | the account "audit"
+          sns DeleteTopic topicArn: "arn:aws-cn:sns:cn-north-1:123456789012:t" | outside the partition
+          ssm SendCommand documentName: AWS-RunShellScript, instanceIds: [i-00000001] | ssm-documents
+          ssm SendCommand documentName: Prune, targets: [{ key: "tag:a", values: [b] }] | cannot be counted
+          ssm SendCommand documentName: Prune, instanceIds: [i-0000dead] | has the tag
+          """)
   void isRefusedInALookAndBeforeSending(String written, String why) {
     AwsCall call = AccountUnderTest.call(written);
 
@@ -146,15 +146,12 @@ class ChangeLimitsIT {
   void aTypedActionIsJudgedByWhatItsStepNames() {
     shop.input = Map.of("instanceId", "i-00000001");
     IntStream.range(0, 5)
-        .forEach(
-            n ->
-                shop.change(
-                    "ec2 ModifyNetworkInterfaceAttribute networkInterfaceId: eni-0000000" + n));
+        .forEach(n ->
+            shop.change("ec2 ModifyNetworkInterfaceAttribute networkInterfaceId: eni-0000000" + n));
 
     shop.input = Map.of("instanceId", "i-0000dead");
-    assertThatThrownBy(
-            () ->
-                shop.change("ec2 ModifyNetworkInterfaceAttribute networkInterfaceId: eni-00000001"))
+    assertThatThrownBy(() ->
+            shop.change("ec2 ModifyNetworkInterfaceAttribute networkInterfaceId: eni-00000001"))
         .hasMessageContaining("has the tag");
   }
 

@@ -60,10 +60,9 @@ final class DiagnoseLoadBalancerIT {
   private DiagnoseLoadBalancer.Output read(String... targets) {
     List<String> described =
         IntStream.range(0, targets.length)
-            .mapToObj(
-                i ->
-                    "{ Target: { Id: i-%d, Port: 8080 }, HealthCheckPort: '8080', %s }"
-                        .formatted(i, targets[i]))
+            .mapToObj(i ->
+                "{ Target: { Id: i-%d, Port: 8080 }, HealthCheckPort: '8080', %s }"
+                    .formatted(i, targets[i]))
             .toList();
     account.aws.play(
         "answers: [{ operation: 'elbv2:DescribeTargetHealth', answer: { TargetHealthDescriptions: %s } }]"

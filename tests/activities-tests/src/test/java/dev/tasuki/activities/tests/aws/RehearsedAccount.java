@@ -49,13 +49,12 @@ final class RehearsedAccount implements AutoCloseable {
   private final FakeAws aws = FakeAwsSetup.beforeMoto();
   private String shop = "shop";
   private final SdkCalls calls =
-      new SdkCalls(
-          (_, _, _, _) ->
-              new AwsAccess.AwsGrant(
-                  shop,
-                  FakeAwsSetup.REGION,
-                  Optional.of(URI.create(aws.url())),
-                  AwsBasicCredentials.create("test", "test")));
+      new SdkCalls((_, _, _, _) ->
+          new AwsAccess.AwsGrant(
+              shop,
+              FakeAwsSetup.REGION,
+              Optional.of(URI.create(aws.url())),
+              AwsBasicCredentials.create("test", "test")));
   private Instant then = Instant.EPOCH;
   private int earlierEffects;
   private Map<String, String> original = Map.of();
@@ -147,12 +146,11 @@ final class RehearsedAccount implements AutoCloseable {
   }
 
   void alter(Map<String, Object> answers) {
-    answers.forEach(
-        (operation, set) ->
-            play(
-                Map.of(
-                    "faults",
-                    List.of(Map.of("operation", operation, "fault", "altered", "set", set)))));
+    answers.forEach((operation, set) ->
+        play(
+            Map.of(
+                "faults",
+                List.of(Map.of("operation", operation, "fault", "altered", "set", set)))));
   }
 
   SortedMap<String, Object> filled(Map<String, ?> written) {
@@ -183,10 +181,9 @@ final class RehearsedAccount implements AutoCloseable {
       AwsAnswer answer = calls.read(reader, AwsCall.of(name[0], name[1], Tree.map(read, "with")));
       Tree.map(read, "is")
           .keySet()
-          .forEach(
-              path ->
-                  state.put(
-                      path, answer.texts(path).stream().sorted().collect(Collectors.joining(" "))));
+          .forEach(path ->
+              state.put(
+                  path, answer.texts(path).stream().sorted().collect(Collectors.joining(" "))));
     }
     return state;
   }

@@ -50,11 +50,10 @@ final class TaggedInstancesIT {
               RunbookError.TARGET_NOT_FOUND,
               "i-00000000",
               RunbookError.TARGET_NOT_FOUND)
-          .forEach(
-              (id, error) ->
-                  assertThatThrownBy(() -> instances.require(id))
-                      .isInstanceOfSatisfying(
-                          RunbookException.class, e -> assertThat(e.error()).isEqualTo(error)));
+          .forEach((id, error) ->
+              assertThatThrownBy(() -> instances.require(id))
+                  .isInstanceOfSatisfying(
+                      RunbookException.class, e -> assertThat(e.error()).isEqualTo(error)));
 
       assertThat(hosts(account, TAGS)).containsExactly("mi-0123abcd", running);
       assertThat(hosts(account, new TreeMap<>())).containsExactly("mi-0123abcd");

@@ -95,15 +95,15 @@ final class TracePathIT {
       delimiter = '|',
       textBlock =
           """
-      10.0.2.0/25          | 10.0.2.128/25        | sg-a     | No outbound rule of sg-a allows TCP 5432 to 10.0.2.8
-      FromPort: 5432       | FromPort: 5433       | sg-b     | No inbound rule of sg-b allows TCP 5432 from 10.0.1.17
-      Pairs: [{ GroupId: s | Pairs: [{ GroupId: x | sg-b     | No inbound rule
-      RuleNumber: 200      | RuleNumber: 90       | acl-1    | Inbound rule 90 of acl-1 denies TCP 5432 from 10.0.1.17
-      1024, To: 65535      | 1024, To: 49151      | acl-1    | Outbound rule * of acl-1 denies answers
-      10.0.0.0/8           | 10.0.2.0/24          | rtb-main | to 10.0.2.8 is a blackhole, since pcx-1
-      subnet-z             | subnet-b             | rtb-own  | has no route to 10.0.1.17
-      eni-b, VpcId: vpc-1  | eni-b, VpcId: vpc-2  | rtb-main | does not lead to vpc-2
-      """)
+          10.0.2.0/25          | 10.0.2.128/25        | sg-a     | No outbound rule of sg-a allows TCP 5432 to 10.0.2.8
+          FromPort: 5432       | FromPort: 5433       | sg-b     | No inbound rule of sg-b allows TCP 5432 from 10.0.1.17
+          Pairs: [{ GroupId: s | Pairs: [{ GroupId: x | sg-b     | No inbound rule
+          RuleNumber: 200      | RuleNumber: 90       | acl-1    | Inbound rule 90 of acl-1 denies TCP 5432 from 10.0.1.17
+          1024, To: 65535      | 1024, To: 49151      | acl-1    | Outbound rule * of acl-1 denies answers
+          10.0.0.0/8           | 10.0.2.0/24          | rtb-main | to 10.0.2.8 is a blackhole, since pcx-1
+          subnet-z             | subnet-b             | rtb-own  | has no route to 10.0.1.17
+          eni-b, VpcId: vpc-1  | eni-b, VpcId: vpc-2  | rtb-main | does not lead to vpc-2
+          """)
   void oneChangedRuleIsNamed(String healthy, String faulty, String resource, String cause) {
     Output found = trace(HEALTHY.replace(healthy, faulty), "10.0.1.17");
 

@@ -156,15 +156,15 @@ final class VerifyTrailIT {
       delimiter = '|',
       textBlock =
           """
-      true  | Status: Enabled, Filter: { Prefix: AWSLogs/ }, Expiration: { Days: 90 }
-      true  | Status: Enabled, Filter: { Prefix: AWSLogs/123456789012/CloudTrail-Digest/ }, Expiration: { Days: 364 }
-      true  | Status: Enabled, Filter: { Prefix: "" }, Expiration: { Date: "2026-03-01T00:00:00Z" }
-      false | Status: Enabled, Filter: { Prefix: "" }, Expiration: { Days: 365 }
-      false | Status: Disabled, Filter: { Prefix: "" }, Expiration: { Days: 1 }
-      false | Status: Enabled, Filter: { Prefix: athena/ }, Expiration: { Days: 1 }
-      false | Status: Enabled, Filter: { Tag: { Key: temporary, Value: "yes" } }, Expiration: { Days: 1 }
-      false | Status: Enabled, Filter: { Prefix: "" }, Transitions: [{ Days: 30, StorageClass: GLACIER }]
-      """)
+          true  | Status: Enabled, Filter: { Prefix: AWSLogs/ }, Expiration: { Days: 90 }
+          true  | Status: Enabled, Filter: { Prefix: AWSLogs/123456789012/CloudTrail-Digest/ }, Expiration: { Days: 364 }
+          true  | Status: Enabled, Filter: { Prefix: "" }, Expiration: { Date: "2026-03-01T00:00:00Z" }
+          false | Status: Enabled, Filter: { Prefix: "" }, Expiration: { Days: 365 }
+          false | Status: Disabled, Filter: { Prefix: "" }, Expiration: { Days: 1 }
+          false | Status: Enabled, Filter: { Prefix: athena/ }, Expiration: { Days: 1 }
+          false | Status: Enabled, Filter: { Tag: { Key: temporary, Value: "yes" } }, Expiration: { Days: 1 }
+          false | Status: Enabled, Filter: { Prefix: "" }, Transitions: [{ Days: 30, StorageClass: GLACIER }]
+          """)
   void onlyARuleThatExpiresTheseFilesTooEarlyCounts(boolean early, String rule) {
     account.aws.call(
         "s3:PutBucketLifecycleConfiguration",

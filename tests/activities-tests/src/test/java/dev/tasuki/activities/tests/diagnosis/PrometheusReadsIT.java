@@ -90,10 +90,9 @@ final class PrometheusReadsIT {
     PrometheusPrograms programs = NeededTool.fetch("Prometheus", ToolsCache::fetchPrometheus).get();
     Stream<String> crowd =
         IntStream.range(0, TOO_MANY)
-            .mapToObj(
-                i ->
-                    "container_cpu_usage_seconds_total{namespace=\"crowded\",pod=\"web\",container=\"main\",id=\"/%d\"} 1 %d"
-                        .formatted(i, NOW.getEpochSecond()));
+            .mapToObj(i ->
+                "container_cpu_usage_seconds_total{namespace=\"crowded\",pod=\"web\",container=\"main\",id=\"/%d\"} 1 %d"
+                    .formatted(i, NOW.getEpochSecond()));
     Stream<String> exporters =
         Stream.concat(
                 LINES.stream(),
@@ -132,13 +131,12 @@ final class PrometheusReadsIT {
             .split(" ", -1);
     double value = Double.parseDouble(parts[1]);
     return IntStream.rangeClosed(0, 20)
-        .mapToObj(
-            i ->
-                "%s %s %d"
-                    .formatted(
-                        parts[0],
-                        parts[1].startsWith("+") ? value * 15 * i : value,
-                        NOW.getEpochSecond() - 15L * (20 - i)));
+        .mapToObj(i ->
+            "%s %s %d"
+                .formatted(
+                    parts[0],
+                    parts[1].startsWith("+") ? value * 15 * i : value,
+                    NOW.getEpochSecond() - 15L * (20 - i)));
   }
 
   @Test
@@ -265,13 +263,12 @@ final class PrometheusReadsIT {
         JsonEndpoint.at("http://127.0.0.1:" + PORT, new AddressGuard(true, Outbound.UNSET));
     List<?> services =
         Stream.of(namespaces)
-            .map(
-                one ->
-                    Map.of(
-                        "metadata",
-                        Map.of("namespace", one, "name", "prometheus"),
-                        "spec",
-                        Map.of("ports", List.of(Map.of("port", 9090)))))
+            .map(one ->
+                Map.of(
+                    "metadata",
+                    Map.of("namespace", one, "name", "prometheus"),
+                    "spec",
+                    Map.of("ports", List.of(Map.of("port", 9090)))))
             .toList();
     LoopbackHttp.Handler answers =
         request ->
@@ -329,14 +326,13 @@ final class PrometheusReadsIT {
     MetricSource.Found found = source(PORT).read(new Read.Metrics(scope), table, NOW);
     assertThat(found.unchecked()).isEmpty();
     return found.series().stream()
-        .map(
-            one ->
-                String.join(
-                    " ",
-                    one.source(),
-                    one.signal().word(),
-                    one.object() + (":" + one.part() + one.labels()).replaceFirst(":?[{][}]$", ""),
-                    BigDecimal.valueOf(one.last()).stripTrailingZeros().toPlainString()))
+        .map(one ->
+            String.join(
+                " ",
+                one.source(),
+                one.signal().word(),
+                one.object() + (":" + one.part() + one.labels()).replaceFirst(":?[{][}]$", ""),
+                BigDecimal.valueOf(one.last()).stripTrailingZeros().toPlainString()))
         .toList();
   }
 
@@ -344,10 +340,10 @@ final class PrometheusReadsIT {
   private static final class OnePod implements AutoCloseable {
     private static String pod(String namespace) {
       return """
-        {"kind": "Pod", "metadata": {"name": "web", "namespace": "%s"},
-         "spec": {"containers": [{"name": "main"}]},
-         "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}
-        """
+      {"kind": "Pod", "metadata": {"name": "web", "namespace": "%s"},
+       "spec": {"containers": [{"name": "main"}]},
+       "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}
+      """
           .formatted(namespace);
     }
 

@@ -71,11 +71,10 @@ class RecordFaultsIT {
         try (ExecutorService threads = Executors.newFixedThreadPool(alone ? 1 : 7)) {
           cases.stream()
               .filter(one -> one.has("undo") == alone)
-              .forEach(
-                  one ->
-                      recordings.put(
-                          one.path("name").asText(),
-                          threads.submit(new Recording(client, one)::record)));
+              .forEach(one ->
+                  recordings.put(
+                      one.path("name").asText(),
+                      threads.submit(new Recording(client, one)::record)));
         }
       }
     }
@@ -159,15 +158,14 @@ class RecordFaultsIT {
             var deployments =
                 client.apps().deployments().inNamespace(namespace()).list().getItems();
             return deployments.stream()
-                    .allMatch(
-                        one ->
-                            one.getMetadata()
-                                    .getGeneration()
-                                    .equals(one.getStatus().getObservedGeneration())
-                                && Stream.of(
-                                        one.getStatus().getUpdatedReplicas(),
-                                        one.getStatus().getAvailableReplicas())
-                                    .allMatch(one.getSpec().getReplicas()::equals))
+                    .allMatch(one ->
+                        one.getMetadata()
+                                .getGeneration()
+                                .equals(one.getStatus().getObservedGeneration())
+                            && Stream.of(
+                                    one.getStatus().getUpdatedReplicas(),
+                                    one.getStatus().getAvailableReplicas())
+                                .allMatch(one.getSpec().getReplicas()::equals))
                 && client.pods().inNamespace(namespace()).list().getItems().size()
                     == deployments.stream().mapToInt(one -> one.getSpec().getReplicas()).sum();
           });

@@ -102,12 +102,11 @@ final class CuttingProxy implements AutoCloseable {
                 request.method(), HttpRequest.BodyPublishers.ofByteArray(request.body().bytes()));
     request
         .headers()
-        .forEach(
-            (name, value) -> {
-              if (PASSED.matcher(name).matches()) {
-                sent.header(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (PASSED.matcher(name).matches()) {
+            sent.header(name, value);
+          }
+        });
     HttpResponse<byte[]> answer =
         client.send(sent.build(), HttpResponse.BodyHandlers.ofByteArray());
     Response response =

@@ -278,10 +278,9 @@ final class GitActionsIT {
   @OnEachServer
   void aPushWhileTheMergeIsOnItsWayIsNotMerged(GitFixture on) {
     var merge = on.approvedMerge();
-    on.line.beforeNextChange(
-        () ->
-            on.team.commit(
-                BRANCH, "Slip in", Map.of(API, FIXED.replace("replicas: 3", "replicas: 0"))));
+    on.line.beforeNextChange(() ->
+        on.team.commit(
+            BRANCH, "Slip in", Map.of(API, FIXED.replace("replicas: 3", "replicas: 0"))));
 
     assertThatThrownBy(merge::finish)
         .isInstanceOfSatisfying(
@@ -450,9 +449,8 @@ final class GitActionsIT {
     assertThat(commit.approve().toString() + commit.act() + on.open().act() + on.merge().approve())
         .doesNotContain(token);
     assertThat(on.line.requests())
-        .noneMatch(
-            request ->
-                (request.rawPath() + request.query() + request.body().text()).contains(token));
+        .noneMatch(request ->
+            (request.rawPath() + request.query() + request.body().text()).contains(token));
   }
 
   @Test

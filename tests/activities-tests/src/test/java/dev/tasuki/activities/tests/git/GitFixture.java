@@ -258,10 +258,10 @@ final class GitFixture implements AutoCloseable {
     String url = line.url() + (team.kind().equals("github") ? "/api/v3" : "");
     String configuration =
         """
-      outbound: { allow-loopback: true }
-      systems:
-        git: { kind: %s, url: "%s", %s, repositories: { deploy: { project: %s, paths: [apps/shop], read-paths: [infra], ungated-paths: [apps/shop/flags] } } }
-      """
+        outbound: { allow-loopback: true }
+        systems:
+          git: { kind: %s, url: "%s", %s, repositories: { deploy: { project: %s, paths: [apps/shop], read-paths: [infra], ungated-paths: [apps/shop/flags] } } }
+        """
             .formatted(team.kind(), url, login, project);
     Systems systems =
         new Systems(

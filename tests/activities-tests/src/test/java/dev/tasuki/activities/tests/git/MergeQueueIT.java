@@ -108,11 +108,10 @@ final class MergeQueueIT {
   @ParameterizedTest
   @EnumSource(names = {"CANCELLED", "FENCED"})
   void aStepThatIsAbortedOrOutOfTimeLeavesTheQueue(RunbookError end) {
-    merge.whileWaiting(
-        () -> {
-          assertThat(isQueued()).isTrue();
-          throw new RunbookException(end, Text.literal("ended"));
-        });
+    merge.whileWaiting(() -> {
+      assertThat(isQueued()).isTrue();
+      throw new RunbookException(end, Text.literal("ended"));
+    });
 
     merge.assertFails(end, "ended");
     assertThat(isQueued()).isFalse();

@@ -101,11 +101,10 @@ final class RepositoryOnGitea implements RepositoryUnderTest {
     return get("/pulls?state=open")
         .valueStream()
         .filter(request -> request.at("/head/ref").asText().equals(branch))
-        .allMatch(
-            request ->
-                get("/git/refs/pull/" + request.path("number") + "/head")
-                    .findValuesAsText("sha")
-                    .contains(commit));
+        .allMatch(request ->
+            get("/git/refs/pull/" + request.path("number") + "/head")
+                .findValuesAsText("sha")
+                .contains(commit));
   }
 
   @Override
@@ -144,9 +143,8 @@ final class RepositoryOnGitea implements RepositoryUnderTest {
     return get("/pulls?state=all&sort=oldest")
         .valueStream()
         .sorted(Comparator.comparingInt(request -> request.path("number").asInt()))
-        .map(
-            request ->
-                request.path("merged").asBoolean() ? "merged" : request.path("state").asText())
+        .map(request ->
+            request.path("merged").asBoolean() ? "merged" : request.path("state").asText())
         .toList();
   }
 

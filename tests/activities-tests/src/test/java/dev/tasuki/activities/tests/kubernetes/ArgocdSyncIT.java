@@ -46,16 +46,15 @@ class ArgocdSyncIT {
     shop.await(() -> !onCluster.sent().isEmpty());
     assertThat(onCluster.sent())
         .singleElement()
-        .satisfies(
-            patch -> {
-              assertThat(patch.body().at("/metadata/uid").asText()).isNotEmpty();
-              assertThat(patch.body().at("/metadata/resourceVersion").asText()).isNotEmpty();
-              assertThat(patch.body().at("/operation/sync/syncOptions/0").asText())
-                  .isEqualTo("CreateNamespace=true");
-              assertThat(patch.body().at("/operation/retry/limit").asInt()).isEqualTo(2);
-              assertThat(patch.body().at("/operation/initiatedBy/username").asText())
-                  .isEqualTo("tasuki: node-drain:real:1 step");
-            });
+        .satisfies(patch -> {
+          assertThat(patch.body().at("/metadata/uid").asText()).isNotEmpty();
+          assertThat(patch.body().at("/metadata/resourceVersion").asText()).isNotEmpty();
+          assertThat(patch.body().at("/operation/sync/syncOptions/0").asText())
+              .isEqualTo("CreateNamespace=true");
+          assertThat(patch.body().at("/operation/retry/limit").asInt()).isEqualTo(2);
+          assertThat(patch.body().at("/operation/initiatedBy/username").asText())
+              .isEqualTo("tasuki: node-drain:real:1 step");
+        });
   }
 
   @Test

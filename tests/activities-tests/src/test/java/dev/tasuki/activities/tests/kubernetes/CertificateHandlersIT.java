@@ -73,12 +73,11 @@ class CertificateHandlersIT {
     GenericKubernetesResource now = certificates.get("shop-tls");
     assertThat(String.valueOf(now.<Object>get("status", "conditions")))
         .contains("ManuallyTriggered");
-    status(
-        status -> {
-          status.put("revision", 8);
-          status.put("notAfter", "2027-02-27T03:00:00Z");
-          issuing(status, "False", "Issued");
-        });
+    status(status -> {
+      status.put("revision", 8);
+      status.put("notAfter", "2027-02-27T03:00:00Z");
+      issuing(status, "False", "Issued");
+    });
   }
 
   @Test
@@ -91,12 +90,11 @@ class CertificateHandlersIT {
     // The note is written, and the worker lost before the condition; then after it.
     assertLost(() -> handlers.act(RenewCertificate.CONTRACT, renew(), attempt.lostAfter(1)));
     assertThat(onCluster.accepted("patch", "certificates/status")).isZero();
-    assertLost(
-        () ->
-            handlers.act(
-                RenewCertificate.CONTRACT,
-                renew(),
-                new PacedAttempt(attempt.again(), () -> {}).lostAfter(1)));
+    assertLost(() ->
+        handlers.act(
+            RenewCertificate.CONTRACT,
+            renew(),
+            new PacedAttempt(attempt.again(), () -> {}).lostAfter(1)));
     onCluster.assertAccepted(1, "patch", "certificates/status");
     RenewCertificate.Output output =
         handlers.output(
@@ -116,19 +114,17 @@ class CertificateHandlersIT {
   void aFailureIsToldAndOneOfBeforeIsNone() {
     certificate();
     status(status -> status.put("lastFailureTime", "2026-11-28T03:00:00Z"));
-    assertThatThrownBy(
-            () ->
-                handlers.act(
-                    RenewCertificate.CONTRACT,
-                    renew(),
-                    new PacedAttempt(
-                        RealAttempt.ungated(),
-                        () ->
-                            status(
-                                status -> {
-                                  status.put("lastFailureTime", "2026-11-29T03:00:00Z");
-                                  issuing(status, "False", "Failed");
-                                }))))
+    assertThatThrownBy(() ->
+            handlers.act(
+                RenewCertificate.CONTRACT,
+                renew(),
+                new PacedAttempt(
+                    RealAttempt.ungated(),
+                    () ->
+                        status(status -> {
+                          status.put("lastFailureTime", "2026-11-29T03:00:00Z");
+                          issuing(status, "False", "Failed");
+                        }))))
         .hasMessageContaining("could not issue")
         .hasMessageContaining("its old one stays");
   }
@@ -137,15 +133,14 @@ class CertificateHandlersIT {
   void oneThatIsIssuedAlreadyIsWaitedForAndAnotherIssuerVoidsTheApproval() {
     certificate();
     Look look = handlers.look(RenewCertificate.CONTRACT, renew());
-    shop.againOnConflict(
-        () ->
-            certificates.edit(
-                "shop-tls",
-                read -> {
-                  Map<String, Object> spec = read.get("spec");
-                  spec.put("issuerRef", Map.of("name", "evil", "kind", "Issuer"));
-                  return read;
-                }));
+    shop.againOnConflict(() ->
+        certificates.edit(
+            "shop-tls",
+            read -> {
+              Map<String, Object> spec = read.get("spec");
+              spec.put("issuerRef", Map.of("name", "evil", "kind", "Issuer"));
+              return read;
+            }));
     assertStale(
         () -> handlers.act(RenewCertificate.CONTRACT, renew(), RealAttempt.approved(look.facts())));
 

@@ -318,10 +318,10 @@ class ChartIT {
         Files.writeString(
             folder.resolve("monitored.yaml"),
             """
-      image: { repository: registry.example/tasuki }
-      monitoring: { podMonitor: true, rules: true, labels: { release: stack } }
-      config: { telemetry: { traces: { endpoint: "http://collector:4318/otlp" } } }
-      """);
+            image: { repository: registry.example/tasuki }
+            monitoring: { podMonitor: true, rules: true, labels: { release: stack } }
+            config: { telemetry: { traces: { endpoint: "http://collector:4318/otlp" } } }
+            """);
     Path open =
         Files.writeString(
             folder.resolve("open.yaml"),

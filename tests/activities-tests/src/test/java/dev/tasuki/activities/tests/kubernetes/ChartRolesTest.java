@@ -71,16 +71,15 @@ class ChartRolesTest {
             .read();
     String expected =
         needs.entrySet().stream()
-            .map(
-                one ->
-                    "%s: {\"read\": %s, \"change\": %s}"
-                        .formatted(
-                            Json.write(one.getKey()),
-                            rules(
-                                one.getValue().read().stream()
-                                    .filter(ClusterRoles::isSensitive)
-                                    .toList()),
-                            rules(one.getValue().change())))
+            .map(one ->
+                "%s: {\"read\": %s, \"change\": %s}"
+                    .formatted(
+                        Json.write(one.getKey()),
+                        rules(
+                            one.getValue().read().stream()
+                                .filter(ClusterRoles::isSensitive)
+                                .toList()),
+                        rules(one.getValue().change())))
             .collect(
                 Collectors.joining(
                     ",\n",

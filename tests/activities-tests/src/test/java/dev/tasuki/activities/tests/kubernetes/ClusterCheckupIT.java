@@ -127,12 +127,12 @@ class ClusterCheckupIT {
       admin
           .resource(
               """
-            apiVersion: rbac.authorization.k8s.io/v1
-            kind: RoleBinding
-            metadata: { name: %1$s, namespace: default }
-            roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: %1$s }
-            subjects: [{ kind: ServiceAccount, name: %1$s, namespace: identities }]
-            """
+              apiVersion: rbac.authorization.k8s.io/v1
+              kind: RoleBinding
+              metadata: { name: %1$s, namespace: default }
+              roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: %1$s }
+              subjects: [{ kind: ServiceAccount, name: %1$s, namespace: identities }]
+              """
                   .formatted(name))
           .create();
     }
@@ -199,15 +199,12 @@ class ClusterCheckupIT {
     List<String> wrong =
         look(weak, strong).stream().filter(Diagnosis::wrong).map(Diagnosis::line).toList();
     assertThat(wrong)
-        .anyMatch(
-            line ->
-                line.startsWith("clusters.real: ")
-                    && line.contains(
-                        "lacks rights for 1 of 1 runbooks, such as node-replace (lacks"))
-        .anyMatch(
-            line ->
-                line.startsWith("clusters.real.change: ")
-                    && line.contains(
-                        "escalate clusterroles, bind clusterroles, impersonate serviceaccounts"));
+        .anyMatch(line ->
+            line.startsWith("clusters.real: ")
+                && line.contains("lacks rights for 1 of 1 runbooks, such as node-replace (lacks"))
+        .anyMatch(line ->
+            line.startsWith("clusters.real.change: ")
+                && line.contains(
+                    "escalate clusterroles, bind clusterroles, impersonate serviceaccounts"));
   }
 }

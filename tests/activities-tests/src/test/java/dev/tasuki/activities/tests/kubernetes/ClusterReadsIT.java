@@ -65,12 +65,11 @@ class ClusterReadsIT {
     assertThat(all.events()).extracting(Events.Report::reason).containsExactly("Pulled", "BackOff");
     assertThat(warnings.events())
         .singleElement()
-        .satisfies(
-            report -> {
-              assertThat(report.about()).isEqualTo("Pod " + shop.namespace() + "/api-1");
-              assertThat(report.count()).isEqualTo(7);
-              assertThat(report.message()).isEqualTo("<b>Back-off</b> ${params.x} `x`");
-            });
+        .satisfies(report -> {
+          assertThat(report.about()).isEqualTo("Pod " + shop.namespace() + "/api-1");
+          assertThat(report.count()).isEqualTo(7);
+          assertThat(report.message()).isEqualTo("<b>Back-off</b> ${params.x} `x`");
+        });
   }
 
   @Test

@@ -278,12 +278,11 @@ class ContainerHandlersIT {
     assertThat(again.changed()).as("after a lost attempt").isFalse();
     assertThat(added())
         .singleElement()
-        .satisfies(
-            container -> {
-              assertThat(container.getName()).isEqualTo(output.container());
-              assertThat(container.getTargetContainerName()).isEqualTo("main");
-              assertThat(container.getSecurityContext().getRunAsNonRoot()).isTrue();
-            });
+        .satisfies(container -> {
+          assertThat(container.getName()).isEqualTo(output.container());
+          assertThat(container.getTargetContainerName()).isEqualTo("main");
+          assertThat(container.getSecurityContext().getRunAsNonRoot()).isTrue();
+        });
     assertRefused(
         RunbookError.TARGET_CONFLICT,
         () -> handlers.act(DebugPod.CONTRACT, debug("tools", "other")),

@@ -49,21 +49,18 @@ class ControlPlaneIT {
               assertThat(refused.getCode()).isEqualTo(429);
               assertThat(refused.getStatus().getDetails().getCauses())
                   .singleElement()
-                  .satisfies(
-                      cause -> {
-                        assertThat(cause.getReason()).isEqualTo("DisruptionBudget");
-                        assertThat(cause.getMessage()).contains("disruption budget web");
-                      });
+                  .satisfies(cause -> {
+                    assertThat(cause.getReason()).isEqualTo("DisruptionBudget");
+                    assertThat(cause.getMessage()).contains("disruption budget web");
+                  });
             });
-    shop.await(
-        () ->
-            shop.plane().changes().stream()
-                .anyMatch(
-                    change ->
-                        change.resource().equals("pods/eviction")
-                            && change.namespace().equals(shop.namespace())
-                            && change.code() == 429
-                            && change.user().equals("admin")));
+    shop.await(() ->
+        shop.plane().changes().stream()
+            .anyMatch(change ->
+                change.resource().equals("pods/eviction")
+                    && change.namespace().equals(shop.namespace())
+                    && change.code() == 429
+                    && change.user().equals("admin")));
   }
 
   private void evict(Pod pod) {

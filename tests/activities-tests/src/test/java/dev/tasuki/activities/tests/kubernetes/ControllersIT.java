@@ -192,10 +192,8 @@ class ControllersIT {
             "Application %s/api".formatted(shop.namespace()),
             "ApplicationSet %s/shops".formatted(shop.namespace()));
     assertThat(controllersOf("").pauseHolds()).isFalse();
-    assertThatThrownBy(
-            () ->
-                handlers.look(
-                    PauseAutosync.CONTRACT, new PauseAutosync.Input(APP, shop.namespace())))
+    assertThatThrownBy(() ->
+            handlers.look(PauseAutosync.CONTRACT, new PauseAutosync.Input(APP, shop.namespace())))
         .isInstanceOf(RunbookException.class)
         .hasMessageContaining("ignoreApplicationDifferences");
   }

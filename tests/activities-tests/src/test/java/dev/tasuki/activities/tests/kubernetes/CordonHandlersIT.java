@@ -58,22 +58,20 @@ class CordonHandlersIT {
     assertThat(now().getMetadata().getManagedFields())
         .filteredOn(fields -> fields.getManager().equals("tasuki"))
         .singleElement()
-        .satisfies(
-            fields ->
-                assertThat(fields.getFieldsV1().toString())
-                    .contains("f:unschedulable", "f:tasuki.dev/cordoned-by"));
+        .satisfies(fields ->
+            assertThat(fields.getFieldsV1().toString())
+                .contains("f:unschedulable", "f:tasuki.dev/cordoned-by"));
     shop.await(() -> !onCluster.sent().isEmpty());
     assertThat(onCluster.sent())
         .singleElement()
-        .satisfies(
-            patch -> {
-              assertThat(patch.verb()).isEqualTo("patch");
-              assertThat(attempt.auditIds()).containsExactly(patch.id());
-              assertThat(patch.code()).isEqualTo(200);
-              assertThat(patch.body().at("/metadata/uid").asText())
-                  .isEqualTo(before.getMetadata().getUid());
-              assertThat(patch.body().at("/metadata/resourceVersion").asText()).isNotEmpty();
-            });
+        .satisfies(patch -> {
+          assertThat(patch.verb()).isEqualTo("patch");
+          assertThat(attempt.auditIds()).containsExactly(patch.id());
+          assertThat(patch.code()).isEqualTo(200);
+          assertThat(patch.body().at("/metadata/uid").asText())
+              .isEqualTo(before.getMetadata().getUid());
+          assertThat(patch.body().at("/metadata/resourceVersion").asText()).isNotEmpty();
+        });
   }
 
   @Test
@@ -107,12 +105,11 @@ class CordonHandlersIT {
     AtomicBoolean changed = new AtomicBoolean();
     RealAttempt attempt =
         RealAttempt.ungated()
-            .beforeChange(
-                () -> {
-                  if (!changed.getAndSet(true)) {
-                    label("shelf", "7");
-                  }
-                });
+            .beforeChange(() -> {
+              if (!changed.getAndSet(true)) {
+                label("shelf", "7");
+              }
+            });
 
     assertThat(cordon(attempt).changed()).isTrue();
 
@@ -125,11 +122,10 @@ class CordonHandlersIT {
   void anotherNodeUnderTheSameNameIsNotCordonedByWhatWasApprovedForTheFirst() {
     RealAttempt attempt =
         RealAttempt.approved(handlers.look(CordonNode.CONTRACT, node).facts())
-            .beforeChange(
-                () -> {
-                  shop.client().nodes().withName(shop.node(1)).delete();
-                  shop.plane().nodes(shop.namespace() + "-", 1);
-                });
+            .beforeChange(() -> {
+              shop.client().nodes().withName(shop.node(1)).delete();
+              shop.plane().nodes(shop.namespace() + "-", 1);
+            });
 
     assertStale(() -> cordon(attempt));
     assertThat(now().getSpec().getUnschedulable()).isNull();
@@ -140,19 +136,17 @@ class CordonHandlersIT {
     HandlersOnCluster reading =
         onCluster.handlersOf(List.of(new Permission.Rbac("", "nodes", List.of("get"))));
     assertThatThrownBy(() -> reading.act(CordonNode.CONTRACT, node))
-        .satisfies(
-            thrown ->
-                assertThat(new KubernetesFailures().read(thrown))
-                    .get()
-                    .isInstanceOfSatisfying(
-                        TargetFailure.Refused.class,
-                        refused -> {
-                          assertThat(refused.code()).isEqualTo(RunbookError.TARGET_DENIED);
-                          assertThat(refused.message())
-                              .contains(
-                                  "cannot patch resource",
-                                  "it lacks the rule \"patch\" on \"nodes\"");
-                        }));
+        .satisfies(thrown ->
+            assertThat(new KubernetesFailures().read(thrown))
+                .get()
+                .isInstanceOfSatisfying(
+                    TargetFailure.Refused.class,
+                    refused -> {
+                      assertThat(refused.code()).isEqualTo(RunbookError.TARGET_DENIED);
+                      assertThat(refused.message())
+                          .contains(
+                              "cannot patch resource", "it lacks the rule \"patch\" on \"nodes\"");
+                    }));
     assertThat(now().getSpec().getUnschedulable()).isNull();
   }
 

@@ -38,11 +38,10 @@ final class CustomResources {
         throw e;
       }
     }
-    shop.await(
-        () ->
-            shop.client().getApiResources(apiVersion) != null
-                && shop.client().getApiResources(apiVersion).getResources().stream()
-                    .anyMatch(resource -> kind.equals(resource.getKind())));
+    shop.await(() ->
+        shop.client().getApiResources(apiVersion) != null
+            && shop.client().getApiResources(apiVersion).getResources().stream()
+                .anyMatch(resource -> kind.equals(resource.getKind())));
     return new CustomResources(shop, apiVersion, kind);
   }
 

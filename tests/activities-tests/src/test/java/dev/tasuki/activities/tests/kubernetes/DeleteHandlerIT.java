@@ -83,13 +83,12 @@ class DeleteHandlerIT {
     shop.await(() -> !sent("api").isEmpty());
     assertThat(sent("api"))
         .singleElement()
-        .satisfies(
-            event -> {
-              assertThat(event.verb()).isEqualTo("delete");
-              assertThat(event.body().at("/preconditions/uid").asText()).isEqualTo(uid);
-              assertThat(event.body().at("/preconditions/resourceVersion").asText())
-                  .isEqualTo(gone.resourceVersionBefore());
-            });
+        .satisfies(event -> {
+          assertThat(event.verb()).isEqualTo("delete");
+          assertThat(event.body().at("/preconditions/uid").asText()).isEqualTo(uid);
+          assertThat(event.body().at("/preconditions/resourceVersion").asText())
+              .isEqualTo(gone.resourceVersionBefore());
+        });
   }
 
   @Test
@@ -140,11 +139,10 @@ class DeleteHandlerIT {
     DeleteObject.Input input = delete("ConfigMap", "kept", map("kept").getMetadata().getUid());
     RealAttempt approved =
         RealAttempt.approved(handlers.look(DeleteObject.CONTRACT, input).facts())
-            .beforeChange(
-                () ->
-                    shop.edit(
-                        shop.client().configMaps().inNamespace(shop.namespace()).withName("kept"),
-                        map -> map.getMetadata().setFinalizers(List.of("tasuki.test/keep"))));
+            .beforeChange(() ->
+                shop.edit(
+                    shop.client().configMaps().inNamespace(shop.namespace()).withName("kept"),
+                    map -> map.getMetadata().setFinalizers(List.of("tasuki.test/keep"))));
 
     assertStale(() -> delete(input, approved), "finalizers: new", "tasuki.test/keep");
     assertThat(map("kept").getMetadata().getDeletionTimestamp()).isNull();

@@ -68,11 +68,11 @@ final class DeployedFromGit implements AutoCloseable {
             shop, "application-crd.yaml", "argoproj.io/v1alpha1", "Application");
     String systems =
         """
-      outbound: { allow-loopback: true }
-      systems:
-        git: { kind: github, url: "%s", token: "env:TOKEN", repositories: { deploy: { project: acme/deploy, paths: [apps] } } }
-        charts: { kind: helm, url: "%s" }
-      """
+        outbound: { allow-loopback: true }
+        systems:
+          git: { kind: github, url: "%s", token: "env:TOKEN", repositories: { deploy: { project: acme/deploy, paths: [apps] } } }
+          charts: { kind: helm, url: "%s" }
+        """
             .formatted(server.url(), deadCharts);
     Path file = Files.writeString(folder.resolve("tasuki.yml"), systems);
     TasukiConfiguration configuration =
@@ -223,14 +223,13 @@ final class DeployedFromGit implements AutoCloseable {
         .fieldManager(flux ? "kustomize-controller" : "argocd-controller")
         .forceConflicts()
         .serverSideApply();
-    shop.await(
-        () -> {
-          Deployment now = shop.deployed("api").get();
-          return now.getStatus() != null
-              && Objects.equals(
-                  now.getStatus().getObservedGeneration(), now.getMetadata().getGeneration())
-              && (Boolean.TRUE.equals(now.getSpec().getPaused()) || hasReplicaSet(now));
-        });
+    shop.await(() -> {
+      Deployment now = shop.deployed("api").get();
+      return now.getStatus() != null
+          && Objects.equals(
+              now.getStatus().getObservedGeneration(), now.getMetadata().getGeneration())
+          && (Boolean.TRUE.equals(now.getSpec().getPaused()) || hasReplicaSet(now));
+    });
     // Times have whole seconds, so the first sync is dated back.
     Duration back = history.isEmpty() ? Duration.ofHours(1) : Duration.ZERO;
     noteSync(began.minus(back), Instant.now().minus(back));
@@ -339,15 +338,14 @@ final class DeployedFromGit implements AutoCloseable {
     return renderings
         .repositories()
         .named("deploy", RealAttempt.ungated().call().target())
-        .work(
-            copy -> {
-              SourceTree fixed = copy.tree(copy.head(BRANCH));
-              Map<String, String> texts = new TreeMap<>();
-              for (String file : fixed.differing(copy.tree(copy.head("main")))) {
-                texts.put(file, fixed.text(file).orElse("(deleted)"));
-              }
-              return texts;
-            });
+        .work(copy -> {
+          SourceTree fixed = copy.tree(copy.head(BRANCH));
+          Map<String, String> texts = new TreeMap<>();
+          for (String file : fixed.differing(copy.tree(copy.head("main")))) {
+            texts.put(file, fixed.text(file).orElse("(deleted)"));
+          }
+          return texts;
+        });
   }
 
   /** What the approval of the proposed fix would show and rest on. */

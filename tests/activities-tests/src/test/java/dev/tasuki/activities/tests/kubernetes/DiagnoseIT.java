@@ -84,10 +84,9 @@ class DiagnoseIT {
                 .getTemplate()
                 .getMetadata()
                 .setAnnotations(Map.of("tasuki.dev/crashes", "always")));
-    shop.await(
-        () ->
-            read.apply("Deployment/api").causes().stream()
-                .anyMatch(cause -> cause.kind() == CauseKind.RELEASE));
+    shop.await(() ->
+        read.apply("Deployment/api").causes().stream()
+            .anyMatch(cause -> cause.kind() == CauseKind.RELEASE));
     Diagnose.Output found = read.apply("Pod/api-7c9d8b6f5d-x2x4z");
 
     assertThat(found.workload()).isEqualTo("Deployment/api");

@@ -70,13 +70,12 @@ class DrainHandlerIT {
     AtomicBoolean allowed = new AtomicBoolean();
     RealAttempt attempt =
         RealAttempt.approved(look.facts())
-            .onLine(
-                line -> {
-                  lines.add(line);
-                  if (line.contains("db-0 waits for budget db") && !allowed.getAndSet(true)) {
-                    shop.changeBudget("db", 0);
-                  }
-                });
+            .onLine(line -> {
+              lines.add(line);
+              if (line.contains("db-0 waits for budget db") && !allowed.getAndSet(true)) {
+                shop.changeBudget("db", 0);
+              }
+            });
 
     DrainNode.Output output = drain(input(true, Duration.ofMinutes(2)), attempt);
 
@@ -171,14 +170,12 @@ class DrainHandlerIT {
     AtomicBoolean released = new AtomicBoolean();
     RealAttempt attempt =
         RealAttempt.ungated()
-            .onLine(
-                _ -> {
-                  Pod pod = shop.pods().getFirst();
-                  if (pod.getMetadata().getDeletionTimestamp() != null
-                      && !released.getAndSet(true)) {
-                    release(pod);
-                  }
-                });
+            .onLine(_ -> {
+              Pod pod = shop.pods().getFirst();
+              if (pod.getMetadata().getDeletionTimestamp() != null && !released.getAndSet(true)) {
+                release(pod);
+              }
+            });
 
     DrainNode.Output output = drain(input(true, Duration.ofMinutes(1)), attempt);
 
@@ -214,11 +211,10 @@ class DrainHandlerIT {
     Pod first = shop.pods().getFirst();
     RealAttempt attempt =
         RealAttempt.ungated()
-            .beforeChange(
-                () -> {
-                  shop.client().resource(first).delete();
-                  shop.await(() -> shop.podsOn(2).stream().anyMatch(Shop::runs));
-                });
+            .beforeChange(() -> {
+              shop.client().resource(first).delete();
+              shop.await(() -> shop.podsOn(2).stream().anyMatch(Shop::runs));
+            });
 
     DrainNode.Output output = drain(input(false, Duration.ofMinutes(1)), attempt);
 
@@ -228,11 +224,9 @@ class DrainHandlerIT {
         .singleElement()
         .matches(Shop::runs)
         .satisfies(pod -> assertThat(pod.getMetadata().getName()).isEqualTo("db-0"));
-    shop.await(
-        () ->
-            onCluster.sent().stream()
-                .anyMatch(
-                    change -> change.resource().equals("pods/eviction") && change.code() == 409));
+    shop.await(() ->
+        onCluster.sent().stream()
+            .anyMatch(change -> change.resource().equals("pods/eviction") && change.code() == 409));
   }
 
   private void release(Pod pod) {

@@ -60,15 +60,15 @@ class Helm3UpgradeIT {
   private ProgramOutput deploy(String container, String volumes) throws IOException {
     return release.deploy(
         """
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata: { name: api }
-      spec:
-        selector: { matchLabels: { app: api } }
-        template:
-          metadata: { labels: { app: api } }
-          spec: { nodeName: %s, containers: [ { name: main, %s } ], volumes: [ %s ] }
-      """
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: { name: api }
+        spec:
+          selector: { matchLabels: { app: api } }
+          template:
+            metadata: { labels: { app: api } }
+            spec: { nodeName: %s, containers: [ { name: main, %s } ], volumes: [ %s ] }
+        """
             .formatted(shop.node(1), container, volumes));
   }
 
@@ -194,15 +194,14 @@ class Helm3UpgradeIT {
     shop.awaitRunning(1);
     String next = "env: [ { name: NEW, value: b } ], ports: [ { name: http, containerPort: 90 } ]";
     var _ = deploy("image: 'api:2', " + next, "").ofSuccess();
-    shop.await(
-        () ->
-            "2"
-                .equals(
-                    shop.deployed("api")
-                        .get()
-                        .getMetadata()
-                        .getAnnotations()
-                        .get("deployment.kubernetes.io/revision")));
+    shop.await(() ->
+        "2"
+            .equals(
+                shop.deployed("api")
+                    .get()
+                    .getMetadata()
+                    .getAnnotations()
+                    .get("deployment.kubernetes.io/revision")));
 
     List<String> advice =
         change(

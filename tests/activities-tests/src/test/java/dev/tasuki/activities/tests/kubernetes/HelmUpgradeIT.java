@@ -158,15 +158,14 @@ class HelmUpgradeIT {
     deploy();
     shop.awaitRunning(1);
     deploy("api:1", "api:2", "OLD", "NEW");
-    shop.await(
-        () ->
-            "2"
-                .equals(
-                    shop.deployed("api")
-                        .get()
-                        .getMetadata()
-                        .getAnnotations()
-                        .get("deployment.kubernetes.io/revision")));
+    shop.await(() ->
+        "2"
+            .equals(
+                shop.deployed("api")
+                    .get()
+                    .getMetadata()
+                    .getAnnotations()
+                    .get("deployment.kubernetes.io/revision")));
     onDeployment(
         Rollout.CONTRACT, new Rollout.Input("undo", "Deployment", shop.namespace(), "api", 1));
     assertThat(container().getImage()).isEqualTo("api:1");
@@ -215,10 +214,9 @@ class HelmUpgradeIT {
     assertThat(settings().getData()).containsEntry("mode", "safe");
     assertThat(settings().getMetadata().getManagedFields())
         .as("the time of the change stays on record")
-        .anyMatch(
-            entry ->
-                entry.getManager().equals("tasuki")
-                    && entry.getFieldsV1().getAdditionalProperties().containsKey("f:data"));
+        .anyMatch(entry ->
+            entry.getManager().equals("tasuki")
+                && entry.getFieldsV1().getAdditionalProperties().containsKey("f:data"));
     deploy(", mode: fast", "");
     assertThat(settings().getData()).containsOnlyKeys("port");
   }

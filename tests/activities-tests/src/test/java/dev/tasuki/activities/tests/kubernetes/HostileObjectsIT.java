@@ -208,7 +208,8 @@ class HostileObjectsIT {
             "POST",
             """
             {"apiVersion":"%s","kind":"Odd","metadata":{"name":"deep","labels":{"deep":"yes"}},
-             "spec":{"anything":%s}}"""
+             "spec":{"anything":%s}}\
+            """
                 .formatted(ODD, deep));
 
     refused(RunbookError.TARGET_INVALID, "deeper or longer", () -> get("Odd", ODD, "deep"));

@@ -188,11 +188,10 @@ class JobHandlersIT {
     assertThat(handlers.output(RunJob.CONTRACT, input).succeeded()).isTrue();
 
     assertThat(jobs().getFirst().getSpec().getTemplate().getSpec())
-        .satisfies(
-            pod -> {
-              assertThat(pod.getAutomountServiceAccountToken()).isTrue();
-              assertThat(pod.getServiceAccountName()).isEqualTo("default");
-            });
+        .satisfies(pod -> {
+          assertThat(pod.getAutomountServiceAccountToken()).isTrue();
+          assertThat(pod.getServiceAccountName()).isEqualTo("default");
+        });
   }
 
   @Test

@@ -137,11 +137,10 @@ class ManagementClusterIT {
     var renamed =
         ShippedHandlers.on(
             clusters("hub", "{ cluster: hub, namespace: gitops }"), PodWorks.NONE, Uploads.NONE);
-    assertThatThrownBy(
-            () ->
-                renamed
-                    .of(PauseAutosync.CONTRACT)
-                    .act(pause("cart"), RealAttempt.approved(look.facts())))
+    assertThatThrownBy(() ->
+            renamed
+                .of(PauseAutosync.CONTRACT)
+                .act(pause("cart"), RealAttempt.approved(look.facts())))
         .hasMessageContaining("cluster: was \"management\", is \"hub\"");
     assertThat(pausing.act(pause("cart"), RealAttempt.approved(look.facts())).changed()).isTrue();
     assertThat(read(handlers, "cart").at("/spec/syncPolicy/automated/enabled").asText())
@@ -193,15 +192,14 @@ class ManagementClusterIT {
     HandlerList handlers = ShippedHandlers.on(managed(), PodWorks.NONE, Uploads.NONE);
     RealAttempt attempt =
         RealAttempt.ungated()
-            .beforeChange(
-                () ->
-                    argo.client()
-                        .genericKubernetesResources("argoproj.io/v1alpha1", "Application")
-                        .inNamespace("gitops")
-                        .withName("moving")
-                        .patch(
-                            PatchContext.of(PatchType.JSON_MERGE),
-                            "{\"spec\":{\"destination\":{\"name\":\"prod-b\"}}}"));
+            .beforeChange(() ->
+                argo.client()
+                    .genericKubernetesResources("argoproj.io/v1alpha1", "Application")
+                    .inNamespace("gitops")
+                    .withName("moving")
+                    .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"spec\":{\"destination\":{\"name\":\"prod-b\"}}}"));
 
     assertThatThrownBy(() -> handlers.of(PauseAutosync.CONTRACT).act(pause("moving"), attempt))
         .hasMessageContaining("prod-b");
@@ -276,12 +274,11 @@ class ManagementClusterIT {
                 .act(approved, RealAttempt.approved(look.facts()))
                 .changed())
         .isFalse();
-    assertThatThrownBy(
-            () ->
-                act(
-                    handlers,
-                    TerminateOperation.CONTRACT,
-                    new TerminateOperation.Input("top", "gitops", "")))
+    assertThatThrownBy(() ->
+            act(
+                handlers,
+                TerminateOperation.CONTRACT,
+                new TerminateOperation.Input("top", "gitops", "")))
         .hasMessageContaining("deploys to management itself");
     assertThat(act(handlers, TerminateOperation.CONTRACT, later).output().phase())
         .isEqualTo("Terminating");

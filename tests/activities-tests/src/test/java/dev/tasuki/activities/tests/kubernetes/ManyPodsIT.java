@@ -43,17 +43,17 @@ class ManyPodsIT {
   /** Nobody binds them to a node, so that they only have to be stored. */
   private static String pod(int number) {
     return """
-        apiVersion: v1
-        kind: Pod
-        metadata: { name: many-%1$d, namespace: many-%2$d, labels: { tier: many, app: app-%2$d } }
-        spec:
-          schedulerName: nobody
-          containers:
-            - name: main
-              image: registry.example/app:%1$d
-              env: [ { name: MODE, value: "%3$s" } ]
-              resources: { requests: { cpu: 100m, memory: 128Mi }, limits: { memory: 256Mi } }
-        """
+    apiVersion: v1
+    kind: Pod
+    metadata: { name: many-%1$d, namespace: many-%2$d, labels: { tier: many, app: app-%2$d } }
+    spec:
+      schedulerName: nobody
+      containers:
+        - name: main
+          image: registry.example/app:%1$d
+          env: [ { name: MODE, value: "%3$s" } ]
+          resources: { requests: { cpu: 100m, memory: 128Mi }, limits: { memory: 256Mi } }
+    """
         .formatted(number, number % NAMESPACES, "x".repeat(500));
   }
 

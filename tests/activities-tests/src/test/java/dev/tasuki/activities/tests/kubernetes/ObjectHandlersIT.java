@@ -120,11 +120,10 @@ class ObjectHandlersIT {
     assertThat(map("colours").getData()).containsEntry("wall", "red");
     assertThat(map("colours").getMetadata().getManagedFields())
         .singleElement()
-        .satisfies(
-            fields -> {
-              assertThat(fields.getManager()).isEqualTo("tasuki");
-              assertThat(fields.getOperation()).isEqualTo("Apply");
-            });
+        .satisfies(fields -> {
+          assertThat(fields.getManager()).isEqualTo("tasuki");
+          assertThat(fields.getOperation()).isEqualTo("Apply");
+        });
   }
 
   @Test
@@ -141,15 +140,14 @@ class ObjectHandlersIT {
     ApplyObject.Input blue = map("colours", Map.of("wall", "blue"));
     RealAttempt attempt =
         approved(blue)
-            .beforeChange(
-                () ->
-                    shop.create(
-                        """
-                        apiVersion: v1
-                        kind: ConfigMap
-                        metadata: { name: colours }
-                        data: { door: green }
-                        """));
+            .beforeChange(() ->
+                shop.create(
+                    """
+                    apiVersion: v1
+                    kind: ConfigMap
+                    metadata: { name: colours }
+                    data: { door: green }
+                    """));
 
     assertStale(() -> apply(blue, attempt), "fields: new", "data.wall: none → \\\"blue\\\"");
     assertThat(map("colours").getData()).containsOnlyKeys("door");
@@ -246,13 +244,12 @@ class ObjectHandlersIT {
     boolean[] changed = {false};
     RealAttempt other =
         approved(three)
-            .beforeChange(
-                () -> {
-                  if (!changed[0]) {
-                    changed[0] = true;
-                    edit(it -> it.getMetadata().setLabels(Map.of("shelf", "7")));
-                  }
-                });
+            .beforeChange(() -> {
+              if (!changed[0]) {
+                changed[0] = true;
+                edit(it -> it.getMetadata().setLabels(Map.of("shelf", "7")));
+              }
+            });
     PatchObject.Output output = patch(three, other).output();
 
     assertThat(output.changed()).isTrue();
@@ -270,11 +267,10 @@ class ObjectHandlersIT {
     int[] shelf = {0};
     RealAttempt attempt =
         RealAttempt.ungated()
-            .beforeChange(
-                () -> {
-                  String next = "" + shelf[0]++;
-                  edit(it -> it.getMetadata().setLabels(Map.of("shelf", next)));
-                });
+            .beforeChange(() -> {
+              String next = "" + shelf[0]++;
+              edit(it -> it.getMetadata().setLabels(Map.of("shelf", next)));
+            });
 
     assertThatThrownBy(() -> patch(replicas(3), attempt))
         .isInstanceOfSatisfying(

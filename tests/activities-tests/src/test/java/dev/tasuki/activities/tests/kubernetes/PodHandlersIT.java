@@ -168,10 +168,9 @@ class PodHandlersIT {
     assertThatThrownBy(() -> handlers.look(CopyJob.CONTRACT, input))
         .hasMessageContaining("has not failed");
     shop.edit(source, job -> job.getSpec().setSuspend(false));
-    shop.await(
-        () ->
-            source.get().getStatus().getConditions().stream()
-                .anyMatch(it -> it.getType().equals("Failed")));
+    shop.await(() ->
+        source.get().getStatus().getConditions().stream()
+            .anyMatch(it -> it.getType().equals("Failed")));
     Look before = handlers.look(CopyJob.CONTRACT, input);
     shop.edit(source, job -> job.getSpec().setActiveDeadlineSeconds(600L));
     assertStale(() -> handlers.act(CopyJob.CONTRACT, input, RealAttempt.approved(before.facts())));
@@ -303,10 +302,9 @@ class PodHandlersIT {
     assertThat(handlers.act(SetResources.CONTRACT, back, constant(RealAttempt.ungated())).changed())
         .isTrue();
     assertThat(ofTemplate().getResources().getLimits()).isNullOrEmpty();
-    assertThatThrownBy(
-            () ->
-                handlers.act(
-                    SetResources.CONTRACT, memory("", "", false), constant(RealAttempt.ungated())))
+    assertThatThrownBy(() ->
+            handlers.act(
+                SetResources.CONTRACT, memory("", "", false), constant(RealAttempt.ungated())))
         .hasMessageContaining("is to set nothing");
   }
 
@@ -315,19 +313,17 @@ class PodHandlersIT {
     HandlersOnCluster handlers = settingResources();
     handlers.act(
         SetResources.CONTRACT, memory("256Mi", "512Mi", false), constant(RealAttempt.ungated()));
-    shop.await(
-        () ->
-            shop.pods().size() == 2
-                && shop.pods().stream()
-                    .allMatch(
-                        pod ->
-                            Shop.runs(pod)
-                                && !pod.getSpec()
-                                    .getContainers()
-                                    .getFirst()
-                                    .getResources()
-                                    .getLimits()
-                                    .isEmpty()));
+    shop.await(() ->
+        shop.pods().size() == 2
+            && shop.pods().stream()
+                .allMatch(pod ->
+                    Shop.runs(pod)
+                        && !pod.getSpec()
+                            .getContainers()
+                            .getFirst()
+                            .getResources()
+                            .getLimits()
+                            .isEmpty()));
     return handlers;
   }
 
@@ -357,10 +353,9 @@ class PodHandlersIT {
         shop.pods().stream().map(pod -> pod.getMetadata().getName()).sorted().toList().getLast();
     RealAttempt attempt =
         constant(RealAttempt.ungated())
-            .beforeChange(
-                () ->
-                    shop.edit(
-                        shop.pod(second), pod -> pod.getMetadata().getLabels().put("by", "other")));
+            .beforeChange(() ->
+                shop.edit(
+                    shop.pod(second), pod -> pod.getMetadata().getLabels().put("by", "other")));
 
     SetResources.Output output =
         handlers.output(SetResources.CONTRACT, memory("", "1Gi", true), attempt);
@@ -380,12 +375,11 @@ class PodHandlersIT {
     handlers.act(
         SetResources.CONTRACT, memory("", "768Mi", false), constant(RealAttempt.ungated()));
 
-    assertStale(
-        () ->
-            handlers.act(
-                SetResources.CONTRACT,
-                memory("", "512Mi", false),
-                constant(RealAttempt.approved(look.facts()))));
+    assertStale(() ->
+        handlers.act(
+            SetResources.CONTRACT,
+            memory("", "512Mi", false),
+            constant(RealAttempt.approved(look.facts()))));
     assertThat(limit(ofTemplate())).isEqualTo(new Quantity("768Mi"));
   }
 }

@@ -65,11 +65,10 @@ class QuarantineHandlersIT {
                 .labels())
         .as("still known when it is repeated")
         .isEqualTo(labels);
-    assertThatThrownBy(
-            () ->
-                handlers.act(
-                    QuarantinePods.CONTRACT,
-                    new QuarantinePods.Input(shop.namespace(), List.of(suspect), "INC-8")))
+    assertThatThrownBy(() ->
+            handlers.act(
+                QuarantinePods.CONTRACT,
+                new QuarantinePods.Input(shop.namespace(), List.of(suspect), "INC-8")))
         .hasMessageContaining("is in the quarantine of \"INC-7\" already");
 
     ReleasePods.Output released =
@@ -129,16 +128,14 @@ class QuarantineHandlersIT {
     shop.await(() -> shop.pod("suspect").get() == null);
     shop.barePod("suspect", 1, "", "");
 
-    assertStale(
-        () ->
-            handlers.act(
-                QuarantinePods.CONTRACT, cutOff("suspect"), RealAttempt.approved(look.facts())));
-    assertStale(
-        () ->
-            handlers.act(
-                ReleasePods.CONTRACT,
-                new ReleasePods.Input(shop.namespace(), List.of("suspect"), INCIDENT),
-                RealAttempt.approved(release.facts())));
+    assertStale(() ->
+        handlers.act(
+            QuarantinePods.CONTRACT, cutOff("suspect"), RealAttempt.approved(look.facts())));
+    assertStale(() ->
+        handlers.act(
+            ReleasePods.CONTRACT,
+            new ReleasePods.Input(shop.namespace(), List.of("suspect"), INCIDENT),
+            RealAttempt.approved(release.facts())));
     assertThat(shop.pod("suspect").get().getMetadata().getLabels())
         .doesNotContainKey(QuarantinePods.LABEL);
     assertThatThrownBy(() -> handlers.look(QuarantinePods.CONTRACT, cutOff("../nodes/n1")))

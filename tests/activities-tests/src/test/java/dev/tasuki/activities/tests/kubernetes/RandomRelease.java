@@ -149,20 +149,18 @@ final class RandomRelease {
         .objects(OwnRendering.PRODUCTION)
         .values()
         .forEach(one -> apply(one, OwnRendering.PRODUCTION));
-    shop.await(
-        () -> {
-          Deployment api = shop.deployed("api").get();
-          return api.getStatus() != null
-              && api.getMetadata().getGeneration().equals(api.getStatus().getObservedGeneration());
-        });
+    shop.await(() -> {
+      Deployment api = shop.deployed("api").get();
+      return api.getStatus() != null
+          && api.getMetadata().getGeneration().equals(api.getStatus().getObservedGeneration());
+    });
     boolean hasParent = rendering.applications().containsKey(OwnRendering.PARENT);
     rendering
         .applications()
-        .forEach(
-            (name, application) ->
-                apply(
-                    synced(name, application.deepCopy(), began, Instant.now().minus(ago)),
-                    hasParent && !name.equals(OwnRendering.PARENT) ? OwnRendering.PARENT : ""));
+        .forEach((name, application) ->
+            apply(
+                synced(name, application.deepCopy(), began, Instant.now().minus(ago)),
+                hasParent && !name.equals(OwnRendering.PARENT) ? OwnRendering.PARENT : ""));
   }
 
   private JsonNode synced(String name, ObjectNode application, Instant began, Instant ended) {

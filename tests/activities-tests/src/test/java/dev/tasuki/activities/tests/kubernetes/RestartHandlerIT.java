@@ -54,18 +54,15 @@ class RestartHandlerIT {
 
   /** The controller scales by the status of its ReplicaSets, which lags behind their pods. */
   private List<String> rolledOut(int replicas) {
-    shop.await(
-        () -> {
-          Deployment read = shop.deployed("api").get();
-          DeploymentStatus status = read.getStatus();
-          return status != null
-              && read.getMetadata().getGeneration().equals(status.getObservedGeneration())
-              && Stream.of(
-                      status.getReplicas(),
-                      status.getUpdatedReplicas(),
-                      status.getAvailableReplicas())
-                  .allMatch(count -> Objects.equals(count, replicas));
-        });
+    shop.await(() -> {
+      Deployment read = shop.deployed("api").get();
+      DeploymentStatus status = read.getStatus();
+      return status != null
+          && read.getMetadata().getGeneration().equals(status.getObservedGeneration())
+          && Stream.of(
+                  status.getReplicas(), status.getUpdatedReplicas(), status.getAvailableReplicas())
+              .allMatch(count -> Objects.equals(count, replicas));
+    });
     shop.awaitRunning(replicas);
     return live();
   }
@@ -77,12 +74,11 @@ class RestartHandlerIT {
   /** Each pod but these crashes once the handler has seen it Ready. */
   private RealAttempt whereFreshPodsCrash(List<String> old) {
     return RealAttempt.ungated()
-        .onLine(
-            line -> {
-              if (line.matches("[1-9].* fresh pods are Ready.*")) {
-                live().stream().filter(pod -> !old.contains(pod)).forEach(this::crash);
-              }
-            });
+        .onLine(line -> {
+          if (line.matches("[1-9].* fresh pods are Ready.*")) {
+            live().stream().filter(pod -> !old.contains(pod)).forEach(this::crash);
+          }
+        });
   }
 
   @Test

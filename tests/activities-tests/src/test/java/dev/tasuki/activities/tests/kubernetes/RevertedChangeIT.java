@@ -114,12 +114,11 @@ class RevertedChangeIT {
   void aTrialEndsAtOnceAndGivesItsSettingsBack() {
     RealAttempt reverted =
         attempt()
-            .onLine(
-                line -> {
-                  if (line.contains("fresh")) {
-                    sync(memory("64Mi"));
-                  }
-                });
+            .onLine(line -> {
+              if (line.contains("fresh")) {
+                sync(memory("64Mi"));
+              }
+            });
 
     assertRefused(
         RunbookError.ROLLOUT_STOPPED,

@@ -92,11 +92,10 @@ class RolloutHandlerIT {
   }
 
   private void awaitRevision(long revision) {
-    shop.await(
-        () -> {
-          RolloutStatus.Output now = status("Deployment", Duration.ZERO);
-          return now.done() && now.revision() == revision;
-        });
+    shop.await(() -> {
+      RolloutStatus.Output now = status("Deployment", Duration.ZERO);
+      return now.done() && now.revision() == revision;
+    });
   }
 
   private long patches() {
@@ -188,13 +187,12 @@ class RolloutHandlerIT {
     AtomicBoolean changed = new AtomicBoolean();
     RealAttempt attempt =
         RealAttempt.approved(seen.facts())
-            .beforeChange(
-                () -> {
-                  if (!changed.getAndSet(true)) {
-                    image("third");
-                    awaitRevision(3);
-                  }
-                });
+            .beforeChange(() -> {
+              if (!changed.getAndSet(true)) {
+                image("third");
+                awaitRevision(3);
+              }
+            });
 
     assertStale(() -> roll("undo", "Deployment", 0, attempt));
     assertThat(presentImage()).isEqualTo("third");

@@ -155,12 +155,11 @@ class SecretHandlersIT {
             "immutable",
             rotation("issued", "KEY"),
             "Certificate/web")
-        .forEach(
-            (input, why) ->
-                assertRefused(
-                    RunbookError.TARGET_INVALID,
-                    () -> handlers.look(RotateSecret.CONTRACT, input),
-                    why));
+        .forEach((input, why) ->
+            assertRefused(
+                RunbookError.TARGET_INVALID,
+                () -> handlers.look(RotateSecret.CONTRACT, input),
+                why));
   }
 
   @Test
@@ -185,10 +184,9 @@ class SecretHandlersIT {
         spec: { policyName: %1$s, validationActions: [Deny] }
         """
             .formatted(shop.namespace()));
-    shop.await(
-        () ->
-            catchThrowable(() -> handlers.look(RotateSecret.CONTRACT, rotation("session", "KEY")))
-                != null);
+    shop.await(() ->
+        catchThrowable(() -> handlers.look(RotateSecret.CONTRACT, rotation("session", "KEY")))
+            != null);
 
     assertThatThrownBy(() -> handlers.act(RotateSecret.CONTRACT, rotation("session", "KEY")))
         .hasMessageContaining("422")
@@ -214,17 +212,17 @@ class SecretHandlersIT {
         shop.client()
             .resource(
                 """
-            apiVersion: apiextensions.k8s.io/v1
-            kind: CustomResourceDefinition
-            metadata: { name: externalsecrets.external-secrets.io }
-            spec:
-              group: external-secrets.io
-              scope: Namespaced
-              names: { kind: ExternalSecret, plural: externalsecrets }
-              versions:
-                - { name: v1beta1, served: true, storage: true,
-                    schema: { openAPIV3Schema: { type: object, x-kubernetes-preserve-unknown-fields: true } } }
-            """);
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: { name: externalsecrets.external-secrets.io }
+                spec:
+                  group: external-secrets.io
+                  scope: Namespaced
+                  names: { kind: ExternalSecret, plural: externalsecrets }
+                  versions:
+                    - { name: v1beta1, served: true, storage: true,
+                        schema: { openAPIV3Schema: { type: object, x-kubernetes-preserve-unknown-fields: true } } }
+                """);
     definition.create();
     try {
       shop.await(() -> shop.client().getApiResources("external-secrets.io/v1beta1") != null);

@@ -89,12 +89,11 @@ class ServingPodsContainersIT {
   }
 
   private void awaitCrashOf(String script) {
-    shop.await(
-        () ->
-            shop.pods().stream()
-                .filter(pod -> script.equals(command(pod)) && !PodFields.ready(pod))
-                .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
-                .anyMatch(status -> status.getRestartCount() > 0));
+    shop.await(() ->
+        shop.pods().stream()
+            .filter(pod -> script.equals(command(pod)) && !PodFields.ready(pod))
+            .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
+            .anyMatch(status -> status.getRestartCount() > 0));
   }
 
   private static String command(Pod pod) {
@@ -111,11 +110,10 @@ class ServingPodsContainersIT {
   private WorkloadHealth.Output hopeless(String of, Instant since) {
     var input = new WorkloadHealth.Input(shop.namespace(), of, Optional.of(since));
     WorkloadHealth.Output[] last = new WorkloadHealth.Output[1];
-    shop.await(
-        () -> {
-          last[0] = handlers.output(WorkloadHealth.CONTRACT, input);
-          return last[0].hopeless();
-        });
+    shop.await(() -> {
+      last[0] = handlers.output(WorkloadHealth.CONTRACT, input);
+      return last[0].hopeless();
+    });
     return last[0];
   }
 

@@ -209,11 +209,10 @@ final class Shop
 
   /** Waits until the disruption controller has counted that many healthy pods. */
   void awaitBudget(String app, int healthy) {
-    await(
-        () -> {
-          var status = budgetOf(app).get().getStatus();
-          return status != null && Objects.equals(status.getCurrentHealthy(), healthy);
-        });
+    await(() -> {
+      var status = budgetOf(app).get().getStatus();
+      return status != null && Objects.equals(status.getCurrentHealthy(), healthy);
+    });
   }
 
   PodResource pod(String name) {
@@ -230,11 +229,10 @@ final class Shop
 
   /** Waits until that many pods are there and all run. */
   void awaitRunning(int count) {
-    await(
-        () -> {
-          List<Pod> all = pods();
-          return all.size() == count && all.stream().allMatch(Shop::runs);
-        });
+    await(() -> {
+      List<Pod> all = pods();
+      return all.size() == count && all.stream().allMatch(Shop::runs);
+    });
   }
 
   static boolean runs(Pod pod) {
@@ -244,18 +242,16 @@ final class Shop
 
   void await(BooleanSupplier condition) {
     assertThat(Await.until(PATIENCE, condition))
-        .as(
-            () ->
-                "in time; the pods are "
-                    + pods().stream()
-                        .map(
-                            pod ->
-                                pod.getMetadata().getName()
-                                    + " "
-                                    + pod.getSpec().getNodeName()
-                                    + " "
-                                    + pod.getStatus().getPhase())
-                        .toList())
+        .as(() ->
+            "in time; the pods are "
+                + pods().stream()
+                    .map(pod ->
+                        pod.getMetadata().getName()
+                            + " "
+                            + pod.getSpec().getNodeName()
+                            + " "
+                            + pod.getStatus().getPhase())
+                    .toList())
         .isTrue();
   }
 
@@ -266,13 +262,11 @@ final class Shop
 
   /** Likewise its status, where that is a subresource. */
   <T> void editStatus(Resource<T> object, Consumer<T> change) {
-    againOnConflict(
-        () ->
-            object.editStatus(
-                read -> {
-                  change.accept(read);
-                  return read;
-                }));
+    againOnConflict(() ->
+        object.editStatus(read -> {
+          change.accept(read);
+          return read;
+        }));
   }
 
   /** Writes a recorded status, as the kubelet would. */
@@ -288,18 +282,17 @@ final class Shop
 
   /** Sends a change that reads first until nobody else wrote in between. */
   void againOnConflict(Runnable change) {
-    await(
-        () -> {
-          try {
-            change.run();
-            return true;
-          } catch (KubernetesClientException e) {
-            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-              return false;
-            }
-            throw e;
-          }
-        });
+    await(() -> {
+      try {
+        change.run();
+        return true;
+      } catch (KubernetesClientException e) {
+        if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+          return false;
+        }
+        throw e;
+      }
+    });
   }
 
   void create(String yaml) {
@@ -309,9 +302,10 @@ final class Shop
 
   private String podSpec() {
     return """
-        { containers: [ { name: main, image: nothing } ], affinity: { nodeAffinity: { \
-        requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [ { matchExpressions: \
-        [ { key: kubernetes.io/hostname, operator: In, values: %s } ] } ] } } } }"""
+    { containers: [ { name: main, image: nothing } ], affinity: { nodeAffinity: { \
+    requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [ { matchExpressions: \
+    [ { key: kubernetes.io/hostname, operator: In, values: %s } ] } ] } } } }\
+    """
         .formatted(premises().nodes());
   }
 

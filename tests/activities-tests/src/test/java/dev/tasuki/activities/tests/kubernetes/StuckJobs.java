@@ -46,14 +46,14 @@ public final class StuckJobs implements AutoCloseable {
     SharedControlPlane.running().namespace(NAMESPACE);
     String text =
         """
-    clusters: { test: { kubeconfig: unused } }
-    runners:
-      tools:
-        job: { namespace: %s, image: "%s" }
-        identities: { admin: { service-account: absent } }
-        runbooks: [test]
-        targets: [test]
-    """
+        clusters: { test: { kubeconfig: unused } }
+        runners:
+          tools:
+            job: { namespace: %s, image: "%s" }
+            identities: { admin: { service-account: absent } }
+            runbooks: [test]
+            targets: [test]
+        """
             .formatted(NAMESPACE, IMAGE);
     var loaded =
         ConfigurationReader.read(

@@ -134,10 +134,8 @@ final class TrialValuesIT {
     List<List<JsonNode>> all = new ArrayList<>();
     for (JsonNode role : roles) {
       role.path("rules")
-          .forEach(
-              rule ->
-                  all.add(
-                      List.of(role.at("/metadata/namespace"), role.at("/metadata/name"), rule)));
+          .forEach(rule ->
+              all.add(List.of(role.at("/metadata/namespace"), role.at("/metadata/name"), rule)));
     }
     return all;
   }

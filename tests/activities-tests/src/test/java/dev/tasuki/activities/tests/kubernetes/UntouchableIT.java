@@ -146,10 +146,9 @@ class UntouchableIT {
         """
             .formatted(APP, OURS));
     var job = SHOP.client().batch().v1().jobs().inNamespace(SHOP.namespace()).withName(APP);
-    SHOP.await(
-        () ->
-            job.get().getStatus().getConditions().stream()
-                .anyMatch(it -> it.getType().equals("Failed")));
+    SHOP.await(() ->
+        job.get().getStatus().getConditions().stream()
+            .anyMatch(it -> it.getType().equals("Failed")));
     SHOP.create(
         """
         apiVersion: batch/v1
@@ -332,14 +331,12 @@ class UntouchableIT {
     // What a lifted guard lets through is the last of the log: then the rest of it is there, too.
     String shelf = "s" + sentinels++;
     lifted.act(PatchObject.CONTRACT, patch(SHOP.namespace(), APP, shelf), attempt());
-    SHOP.await(
-        () ->
-            ON_CLUSTER.accepted().stream()
-                .anyMatch(change -> change.body().toString().contains(shelf)));
+    SHOP.await(() ->
+        ON_CLUSTER.accepted().stream()
+            .anyMatch(change -> change.body().toString().contains(shelf)));
     assertThat(ON_CLUSTER.accepted())
-        .allSatisfy(
-            change ->
-                assertThat(change.body().at("/metadata/labels/shelf").asText()).startsWith("s"));
+        .allSatisfy(change ->
+            assertThat(change.body().at("/metadata/labels/shelf").asText()).startsWith("s"));
   }
 
   @Test

@@ -119,10 +119,8 @@ class WaitForIT {
             RealAttempt.ungated(),
             () -> {
               shop.pod("db-0").delete();
-              shop.await(
-                  () ->
-                      shop.pods().stream()
-                          .anyMatch(pod -> !pod.getMetadata().getUid().equals(old)));
+              shop.await(() ->
+                  shop.pods().stream().anyMatch(pod -> !pod.getMetadata().getUid().equals(old)));
             });
     WaitFor.Output gone =
         handlers.output(WaitFor.CONTRACT, waitForDb(old, "", true, Duration.ofMinutes(5)), attempt);
@@ -132,10 +130,8 @@ class WaitForIT {
     assertThat(attempt.lines()).hasSize(1);
     assertThat(gone.uid()).isEmpty();
     assertThat(back.getMetadata().getName()).isEqualTo("db-0");
-    assertThatThrownBy(
-            () ->
-                handlers.act(
-                    WaitFor.CONTRACT, waitForDb(old, "Ready", false, Duration.ofMinutes(5))))
+    assertThatThrownBy(() ->
+            handlers.act(WaitFor.CONTRACT, waitForDb(old, "Ready", false, Duration.ofMinutes(5))))
         .hasMessageContaining(
             "has UID \"%s\", not \"%s\"".formatted(back.getMetadata().getUid(), old))
         .isInstanceOfSatisfying(
@@ -158,20 +154,18 @@ class WaitForIT {
   void whatDoesNotComeInTimeIsAnErrorThatSaysHowItStands() {
     shop.barePod("api-1", 1, "", "");
     shop.awaitRunning(1);
-    assertThatThrownBy(
-            () ->
-                handlers.act(
-                    WaitFor.CONTRACT,
-                    wait("", "status.phase", "Succeeded", false, Duration.ofSeconds(1))))
+    assertThatThrownBy(() ->
+            handlers.act(
+                WaitFor.CONTRACT,
+                wait("", "status.phase", "Succeeded", false, Duration.ofSeconds(1))))
         .hasMessageContaining("status.phase is \"Running\", waited for is \"Succeeded\"")
         .isInstanceOfSatisfying(
             RunbookException.class,
             thrown -> assertThat(thrown.error()).isEqualTo(RunbookError.STEP_LATE));
-    assertThatThrownBy(
-            () ->
-                handlers.act(
-                    WaitFor.CONTRACT,
-                    wait("Ready", "status.phase", "True", false, Duration.ofSeconds(1))))
+    assertThatThrownBy(() ->
+            handlers.act(
+                WaitFor.CONTRACT,
+                wait("Ready", "status.phase", "True", false, Duration.ofSeconds(1))))
         .hasMessageContaining("write one of condition, field and gone, not 2");
   }
 }

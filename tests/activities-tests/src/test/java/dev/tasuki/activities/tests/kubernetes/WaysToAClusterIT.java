@@ -155,13 +155,12 @@ class WaysToAClusterIT {
   @Test
   void aServerWhoseCertificateNobodyKnownSignedGetsNoToken() {
     assertThatThrownBy(() -> list(onEks(Optional.empty(), Optional.empty())))
-        .satisfies(
-            thrown ->
-                assertThat(new NetworkFailures().read(thrown))
-                    .get()
-                    .isInstanceOfSatisfying(
-                        TargetFailure.Unsent.class,
-                        unsent -> assertThat(unsent.message()).contains("is not trusted")));
+        .satisfies(thrown ->
+            assertThat(new NetworkFailures().read(thrown))
+                .get()
+                .isInstanceOfSatisfying(
+                    TargetFailure.Unsent.class,
+                    unsent -> assertThat(unsent.message()).contains("is not trusted")));
   }
 
   @Test

@@ -182,10 +182,9 @@ class WorkloadHandlersIT {
             new AccessReview.Input(
                 List.of("create selfsubjectaccessreviews.authorization.k8s.io", "delete nodes")));
     assertThat(review.denied()).containsExactly("delete nodes");
-    assertThatThrownBy(
-            () ->
-                handlers.act(
-                    AccessReview.CONTRACT, new AccessReview.Input(List.of("delete nodes; rm -rf"))))
+    assertThatThrownBy(() ->
+            handlers.act(
+                AccessReview.CONTRACT, new AccessReview.Input(List.of("delete nodes; rm -rf"))))
         .hasMessageContaining("is not an access check");
   }
 }

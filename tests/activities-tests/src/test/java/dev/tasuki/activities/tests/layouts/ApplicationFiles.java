@@ -100,18 +100,17 @@ record ApplicationFiles(LayoutFiles files, Shape shape, Draft draft, Site site) 
     for (String workload : Slot.WORKLOADS) {
       draft
           .at(environment, place, workload)
-          .forEach(
-              (setting, value) ->
-                  entries.add(
-                      helm
-                          ? map(
-                              "name",
-                              workload + "." + setting.inValues(),
-                              "value",
-                              value,
-                              "forceString",
-                              true)
-                          : Manifests.IMAGES + workload + ":" + value));
+          .forEach((setting, value) ->
+              entries.add(
+                  helm
+                      ? map(
+                          "name",
+                          workload + "." + setting.inValues(),
+                          "value",
+                          value,
+                          "forceString",
+                          true)
+                      : Manifests.IMAGES + workload + ":" + value));
     }
     return map(helm ? "parameters" : "images", entries);
   }

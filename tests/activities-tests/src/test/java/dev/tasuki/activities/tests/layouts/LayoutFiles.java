@@ -78,16 +78,14 @@ final class LayoutFiles {
     for (String workload : Slot.WORKLOADS) {
       draft
           .at(environment, place, workload)
-          .forEach(
-              (setting, value) -> {
-                JsonPointer key =
-                    JsonPointer.compile(
-                        "/" + workload + "/" + setting.inValues().replace('.', '/'));
-                if (setting != Setting.PROBE || !shape.hasLiteralProbe()) {
-                  all.withObject(key.head())
-                      .putPOJO(key.last().getMatchingProperty(), setting.typed(value));
-                }
-              });
+          .forEach((setting, value) -> {
+            JsonPointer key =
+                JsonPointer.compile("/" + workload + "/" + setting.inValues().replace('.', '/'));
+            if (setting != Setting.PROBE || !shape.hasLiteralProbe()) {
+              all.withObject(key.head())
+                  .putPOJO(key.last().getMatchingProperty(), setting.typed(value));
+            }
+          });
     }
     Map<String, Object> values = map("team", "checkout");
     values.putAll(

@@ -51,16 +51,15 @@ record Manifests(String name, Map<Setting, String> settings) {
   List<Object> jsonPatch() {
     List<Object> patch = new ArrayList<>();
     patch.add(map("op", "add", "path", "/spec/minReadySeconds", "value", 2));
-    settings.forEach(
-        (setting, value) ->
-            patch.add(
-                map(
-                    "op",
-                    "replace",
-                    "path",
-                    pointer(setting),
-                    "value",
-                    setting == Setting.TAG ? image(value) : setting.typed(value))));
+    settings.forEach((setting, value) ->
+        patch.add(
+            map(
+                "op",
+                "replace",
+                "path",
+                pointer(setting),
+                "value",
+                setting == Setting.TAG ? image(value) : setting.typed(value))));
     return patch;
   }
 

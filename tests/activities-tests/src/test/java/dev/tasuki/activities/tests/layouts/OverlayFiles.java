@@ -101,10 +101,9 @@ record OverlayFiles(LayoutFiles files, Shape shape, Draft draft) {
   private List<Object> each(
       String environment, Place place, Setting setting, BiFunction<String, Object, Object> entry) {
     return Slot.WORKLOADS.stream()
-        .flatMap(
-            workload ->
-                draft.get(new Slot(environment, place, workload, setting)).stream()
-                    .map(value -> entry.apply(workload, setting.typed(value))))
+        .flatMap(workload ->
+            draft.get(new Slot(environment, place, workload, setting)).stream()
+                .map(value -> entry.apply(workload, setting.typed(value))))
         .toList();
   }
 

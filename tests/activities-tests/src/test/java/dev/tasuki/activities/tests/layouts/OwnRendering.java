@@ -69,10 +69,8 @@ public final class OwnRendering {
                 : manifests(path);
     SortedMap<String, JsonNode> objects = new TreeMap<>();
     documents(text)
-        .forEach(
-            one ->
-                objects.put(
-                    one.path("kind").asText() + "/" + one.at("/metadata/name").asText(), one));
+        .forEach(one ->
+            objects.put(one.path("kind").asText() + "/" + one.at("/metadata/name").asText(), one));
     return objects;
   }
 

@@ -49,8 +49,9 @@ public final class ContextUser implements Change<ContextUser.Input, ContextUser.
         PluginJars.contract(
             "own.use",
             """
-        "target": "cluster", "permissions": [{"system": "iam", "action": "sqs:CreateQueue"}],
-        "output": {"type": "record", "fields": [{"name": "text", "type": "string"}]}""");
+            "target": "cluster", "permissions": [{"system": "iam", "action": "sqs:CreateQueue"}],
+            "output": {"type": "record", "fields": [{"name": "text", "type": "string"}]}\
+            """);
     DeclaredAction action =
         ContractFile.read(
             contract.getBytes(StandardCharsets.UTF_8),

@@ -127,10 +127,8 @@ abstract class ShellCases {
   void simultaneousAndLateStartsRunItOnce() {
     assertThat(place.reserve("step", LONG)).isEqualTo(reservation);
     IntStream.range(0, 4)
-        .mapToObj(
-            _ ->
-                CompletableFuture.runAsync(
-                    () -> start("echo once >>ran"), Thread.ofPlatform()::start))
+        .mapToObj(_ ->
+            CompletableFuture.runAsync(() -> start("echo once >>ran"), Thread.ofPlatform()::start))
         .toList()
         .forEach(Await::result);
     assertThat(end().state()).isEqualTo(ended(0));
@@ -148,11 +146,10 @@ abstract class ShellCases {
   void aRequestThatIsCutStartsNothingAndCannotBeCompletedAfterAnObservation() {
     List<byte[]> sent = new ArrayList<>();
     ShellPlace delayed =
-        place(
-            (program, _, _) -> {
-              sent.add(program);
-              return new ShellResult(-1, "", "");
-            });
+        place((program, _, _) -> {
+          sent.add(program);
+          return new ShellResult(-1, "", "");
+        });
     assertFails(
         () -> delayed.start(reservation, launch("touch ran", LONG), () -> {}),
         RunbookError.OUTCOME_UNKNOWN,

@@ -135,17 +135,16 @@ class AnnouncerTest {
     try (SlackFixture fixture = new SlackFixture()) {
       fixture.slack.throttle("chat.postMessage", 1, 7);
       assertThatThrownBy(() -> fixture.announce(Views.running(now, "ill"), new TreeMap<>()))
-          .satisfies(
-              e -> {
-                Optional<TargetFailure> read = new SlackFailures().read(e);
-                assertThat(read.orElseThrow())
-                    .isInstanceOfSatisfying(
-                        TargetFailure.Refused.class,
-                        refused -> {
-                          assertThat(refused.code().id()).isEqualTo("TSK403");
-                          assertThat(refused.retryAfter()).contains(Duration.ofSeconds(7));
-                        });
-              });
+          .satisfies(e -> {
+            Optional<TargetFailure> read = new SlackFailures().read(e);
+            assertThat(read.orElseThrow())
+                .isInstanceOfSatisfying(
+                    TargetFailure.Refused.class,
+                    refused -> {
+                      assertThat(refused.code().id()).isEqualTo("TSK403");
+                      assertThat(refused.retryAfter()).contains(Duration.ofSeconds(7));
+                    });
+          });
       fixture.announce(Views.running(now, "ill"), new TreeMap<>());
       assertThat(fixture.slack.messages()).hasSize(1);
     }

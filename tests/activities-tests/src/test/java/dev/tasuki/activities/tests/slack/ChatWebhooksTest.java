@@ -52,15 +52,15 @@ class ChatWebhooksTest {
   private static final String HOSTILE = "<users/all> <a href=x>[a](https://b.example)</a>";
   private static final String YAML =
       """
-              outbound: { allow-loopback: true }
-              links: { starter: "https://tasuki.shop.test" }
-              console: { enabled: true }
-              clusters: { prod-b: { kubeconfig: unused } }
-              systems:
-                ops: { kind: teams, webhook: "env:TEAMS" }
-                space: { kind: google-chat, webhook: "env:GOOGLE" }
-                other: { kind: teams, webhook: "env:TEAMS", targets: [prod-b] }
-              """;
+      outbound: { allow-loopback: true }
+      links: { starter: "https://tasuki.shop.test" }
+      console: { enabled: true }
+      clusters: { prod-b: { kubeconfig: unused } }
+      systems:
+        ops: { kind: teams, webhook: "env:TEAMS" }
+        space: { kind: google-chat, webhook: "env:GOOGLE" }
+        other: { kind: teams, webhook: "env:TEAMS", targets: [prod-b] }
+      """;
 
   @AutoClose private final LoopbackHttp server = LoopbackHttp.start(0, this::take);
   private final List<String> teams = new CopyOnWriteArrayList<>();
@@ -125,20 +125,16 @@ class ChatWebhooksTest {
     }
 
     assertThat(List.of(teams, google))
-        .allSatisfy(
-            posted ->
-                assertThat(posted)
-                    .allMatch(
-                        it ->
-                            it.contains(
-                                "https://tasuki.shop.test/console/runs/node-replace%3Aprod-a%3A"))
-                    .satisfiesExactly(
-                        it ->
-                            assertThat(it)
-                                .contains(
-                                    "Approval needed: Replace a node on prod-a", "Replace n1?"),
-                        it -> assertThat(it).contains("is held", "could not be evicted"),
-                        it -> assertThat(it).contains("no action")));
+        .allSatisfy(posted ->
+            assertThat(posted)
+                .allMatch(it ->
+                    it.contains("https://tasuki.shop.test/console/runs/node-replace%3Aprod-a%3A"))
+                .satisfiesExactly(
+                    it ->
+                        assertThat(it)
+                            .contains("Approval needed: Replace a node on prod-a", "Replace n1?"),
+                    it -> assertThat(it).contains("is held", "could not be evicted"),
+                    it -> assertThat(it).contains("no action")));
   }
 
   @Test
@@ -244,18 +240,17 @@ class ChatWebhooksTest {
     var _ = announce(Views.diagnosed(now, RunState.DONE), new TreeMap<>());
 
     assertThat(List.of(teams, google))
-        .allSatisfy(
-            posted ->
-                assertThat(posted)
-                    .singleElement()
-                    .asString()
-                    .containsSubsequence(
-                        "diagnosed, nothing changed",
-                        "Impact: 35 %",
-                        "Cause: api crashes",
-                        "log line 1",
-                        "Roll api back")
-                    .contains("/console/runs/node-replace"));
+        .allSatisfy(posted ->
+            assertThat(posted)
+                .singleElement()
+                .asString()
+                .containsSubsequence(
+                    "diagnosed, nothing changed",
+                    "Impact: 35 %",
+                    "Cause: api crashes",
+                    "log line 1",
+                    "Roll api back")
+                .contains("/console/runs/node-replace"));
   }
 
   @Test

@@ -125,13 +125,10 @@ class SlackFaultsIT {
       Barrier hold = fixture.slack.hold("chat.update", Moment.BEFORE_EFFECT);
       var runs =
           IntStream.range(0, 30)
-              .mapToObj(
-                  run ->
-                      threads.submit(
-                          () ->
-                              fixture.announcer.run(
-                                  news(Views.running(Instant.now(), "worse"), run)
-                                      .knowing(known, true))))
+              .mapToObj(run ->
+                  threads.submit(() ->
+                      fixture.announcer.run(
+                          news(Views.running(Instant.now(), "worse"), run).knowing(known, true))))
               .toList();
       boolean freed =
           Await.until(
@@ -175,9 +172,8 @@ class SlackFaultsIT {
       for (String channel : channels) {
         assertThat(fixture.slack.messages(channel))
             .hasSize(60)
-            .allMatch(
-                message ->
-                    message.text().contains(message.thread().isEmpty() ? "· done" : "Approved"));
+            .allMatch(message ->
+                message.text().contains(message.thread().isEmpty() ? "· done" : "Approved"));
       }
       assertThat(fixture.clock.instant()).isBefore(answered.plus(Duration.ofMinutes(12)));
     }

@@ -65,13 +65,12 @@ final class AlertHandlersIT {
     request("POST", "/api/v2/alerts")
         .json(
             nodes
-                .map(
-                    node ->
-                        Map.of(
-                            "labels",
-                            Map.of("alertname", name, "node", node),
-                            "annotations",
-                            Map.of("description", "\u001b" + "x".repeat(600))))
+                .map(node ->
+                    Map.of(
+                        "labels",
+                        Map.of("alertname", name, "node", node),
+                        "annotations",
+                        Map.of("description", "\u001b" + "x".repeat(600))))
                 .toList())
         .change(on.attempt);
   }

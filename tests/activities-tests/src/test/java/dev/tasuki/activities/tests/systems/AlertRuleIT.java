@@ -41,16 +41,16 @@ final class AlertRuleIT {
   private static final String ADDRESS = "127.0.0.1:" + Ports.free();
   private static final String RULES =
       """
-   groups:
-     - name: shop
-       rules:
-         - { alert: Slow, expr: 'max by (namespace, pod) (seconds) > 0.5' }
-         - { alert: Mesh, expr: 'mesh_errors > 5' }
-         - { alert: Quick, expr: 'max by (namespace, pod) (seconds{pod=~"few-.*|x and y"}) < 1' }
-         - { alert: Errors, expr: 'errors > 5' }
-         - { alert: Jobs, expr: 'job_errors > 5' }
-         - { alert: Both, expr: 'seconds > 0.5 and seconds < 9' }
-   """;
+      groups:
+        - name: shop
+          rules:
+            - { alert: Slow, expr: 'max by (namespace, pod) (seconds) > 0.5' }
+            - { alert: Mesh, expr: 'mesh_errors > 5' }
+            - { alert: Quick, expr: 'max by (namespace, pod) (seconds{pod=~"few-.*|x and y"}) < 1' }
+            - { alert: Errors, expr: 'errors > 5' }
+            - { alert: Jobs, expr: 'job_errors > 5' }
+            - { alert: Both, expr: 'seconds > 0.5 and seconds < 9' }
+      """;
 
   /** Series with their values before and after the change. */
   private static final String NEIGHBOURS =
@@ -180,10 +180,8 @@ final class AlertRuleIT {
 
     assertThat(
             found
-                .map(
-                    one ->
-                        String.join(
-                            " ", one.gone() ? "gone" : "remains", one.before(), one.after()))
+                .map(one ->
+                    String.join(" ", one.gone() ? "gone" : "remains", one.before(), one.after()))
                 .orElse("unknown"))
         .isEqualTo(expected);
   }
@@ -235,20 +233,21 @@ final class AlertRuleIT {
             "/apis/apps/v1/namespaces/shop/deployments",
             """
             {"kind": "Deployment", "metadata": {"name": "web", "namespace": "shop"},
-             "spec": {"template": {"metadata": {"labels": {"app": "web"}}}}}""",
+             "spec": {"template": {"metadata": {"labels": {"app": "web"}}}}}\
+            """,
             "/api/v1/namespaces/shop/services",
             """
             {"kind": "Service", "metadata": {"name": "web-http", "namespace": "shop"},
-             "spec": {"selector": {"app": "web"}}}""");
-    on.played.inject(
-        (request, _) ->
-            Optional.of(
-                request.path().startsWith("/metrics")
-                    ? Response.text(403, "Forbidden")
-                    : Response.text(
-                        200,
-                        "{\"metadata\": {}, \"items\": [%s]}"
-                            .formatted(items.getOrDefault(request.path(), "")))));
+             "spec": {"selector": {"app": "web"}}}\
+            """);
+    on.played.inject((request, _) ->
+        Optional.of(
+            request.path().startsWith("/metrics")
+                ? Response.text(403, "Forbidden")
+                : Response.text(
+                    200,
+                    "{\"metadata\": {}, \"items\": [%s]}"
+                        .formatted(items.getOrDefault(request.path(), "")))));
     Config config = new ConfigBuilder(Config.empty()).withMasterUrl(on.played.url()).build();
     try (KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build()) {
       return new MeasureRecoveryHandler((_, _) -> client, on.apis(), InstantSource.fixed(after))

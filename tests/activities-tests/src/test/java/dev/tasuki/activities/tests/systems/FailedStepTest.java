@@ -77,28 +77,27 @@ final class FailedStepTest {
 
   @Test
   void theJobThatFailedFirstIsFoundOnALaterPage() {
-    on.played.inject(
-        (request, usual) ->
-            Optional.of(
-                request.path().endsWith("/jobs")
-                        && on.played.requests().stream()
-                                .filter(asked -> asked.path().endsWith("/jobs"))
-                                .count()
-                            == 1
-                    ? Response.json(
-                        200,
-                        Map.of(
-                            "jobs",
-                            Collections.nCopies(
-                                100,
-                                Map.of(
-                                    "name",
-                                    "summary",
-                                    "conclusion",
-                                    "failure",
-                                    "completed_at",
-                                    "2026-01-01T03:05:00Z"))))
-                    : usual.get()));
+    on.played.inject((request, usual) ->
+        Optional.of(
+            request.path().endsWith("/jobs")
+                    && on.played.requests().stream()
+                            .filter(asked -> asked.path().endsWith("/jobs"))
+                            .count()
+                        == 1
+                ? Response.json(
+                    200,
+                    Map.of(
+                        "jobs",
+                        Collections.nCopies(
+                            100,
+                            Map.of(
+                                "name",
+                                "summary",
+                                "conclusion",
+                                "failure",
+                                "completed_at",
+                                "2026-01-01T03:05:00Z"))))
+                : usual.get()));
 
     assertThat(read().step()).isEqualTo("build / Run the tests");
   }
@@ -155,21 +154,18 @@ final class FailedStepTest {
           "started_at": "2026-01-01T03:00:00Z", "completed_at": "2026-01-01T03:10:00Z",
           "steps": [{"name": "Build", "conclusion": "success"}, {"name": "Wait", "conclusion": "cancelled"}]}]}
         """;
-    on.played.inject(
-        (request, usual) -> {
-          if (request.path().endsWith("/check-runs/77/annotations")) {
-            return Optional.of(annotations);
-          }
-          return Optional.of(
-              request.path().endsWith("/jobs") ? Response.text(200, jobs) : usual.get());
-        });
+    on.played.inject((request, usual) -> {
+      if (request.path().endsWith("/check-runs/77/annotations")) {
+        return Optional.of(annotations);
+      }
+      return Optional.of(request.path().endsWith("/jobs") ? Response.text(200, jobs) : usual.get());
+    });
   }
 
   private void logIs(String log) {
-    on.played.inject(
-        (request, usual) ->
-            Optional.of(
-                request.path().startsWith("/job-logs") ? Response.text(200, log) : usual.get()));
+    on.played.inject((request, usual) ->
+        Optional.of(
+            request.path().startsWith("/job-logs") ? Response.text(200, log) : usual.get()));
   }
 
   private void act(String op) {

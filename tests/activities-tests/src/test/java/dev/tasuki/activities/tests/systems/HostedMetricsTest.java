@@ -72,16 +72,14 @@ final class HostedMetricsTest {
     on.answer(_ -> true, 200, "{'data':{'result':[],'groups':[]}}");
     assertThat(doctor.look()).noneMatch(Diagnosis::wrong);
 
-    on.played.inject(
-        (request, _) ->
-            Optional.of(
-                request.path().endsWith("/rules")
-                    ? new Response(
-                        403,
-                        "application/json",
-                        Content.of("{\"Message\":\"not authorized to perform: aps:ListRules\"}"))
-                    : new Response(
-                        200, "application/json", Content.of("{\"data\":{\"result\":[]}}"))));
+    on.played.inject((request, _) ->
+        Optional.of(
+            request.path().endsWith("/rules")
+                ? new Response(
+                    403,
+                    "application/json",
+                    Content.of("{\"Message\":\"not authorized to perform: aps:ListRules\"}"))
+                : new Response(200, "application/json", Content.of("{\"data\":{\"result\":[]}}"))));
     assertThat(doctor.look()).anyMatch(one -> one.wrong() && one.text().contains("aps:ListRules"));
   }
 
@@ -156,11 +154,11 @@ final class HostedMetricsTest {
         _ -> true,
         200,
         """
-   {'status':'ok','series':[
-     {'query_index':0,'pointlist':[[1000000.0,250000000.0],[1020000.0,null]],
-      'tag_set':['kube_deployment:N/A','kube_stateful_set:db','kube_daemon_set:N/A','kube_container_name:main']},
-     {'query_index':0,'pointlist':[[1000000.0,1.0]],'tag_set':['kube_deployment:other','kube_container_name:main']}]}
-   """);
+        {'status':'ok','series':[
+          {'query_index':0,'pointlist':[[1000000.0,250000000.0],[1020000.0,null]],
+           'tag_set':['kube_deployment:N/A','kube_stateful_set:db','kube_daemon_set:N/A','kube_container_name:main']},
+          {'query_index':0,'pointlist':[[1000000.0,1.0]],'tag_set':['kube_deployment:other','kube_container_name:main']}]}
+        """);
     MetricScope scope =
         new MetricScope("shop", List.of("StatefulSet/db"), new TreeMap<>(), List.of());
 

@@ -389,10 +389,9 @@ final class HttpRequestHandlerTest {
     assertThatThrownBy(() -> send("PUT", Map.of())).hasMessageContaining("tasuki.yml protects");
     assertThat(received)
         .hasSize(2)
-        .allSatisfy(
-            request ->
-                assertThat(request.header("authorization"))
-                    .contains("AKIATEST/", "/eu-west-1/es/aws4_request"));
+        .allSatisfy(request ->
+            assertThat(request.header("authorization"))
+                .contains("AKIATEST/", "/eu-west-1/es/aws4_request"));
   }
 
   @Test

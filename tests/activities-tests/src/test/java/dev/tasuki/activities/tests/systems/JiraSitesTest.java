@@ -81,13 +81,12 @@ final class JiraSitesTest {
   })
   void anExpiredTokenIsNeitherNoTicketsNorAMissingOne(
       String project, String id, String header, String value) {
-    on.played.inject(
-        (request, _) ->
-            Optional.of(
-                (request.path().contains("/search")
-                        ? Response.json(200, Map.of("issues", List.of(), "isLast", true))
-                        : Response.json(404, Map.of("errorMessages", List.of("Does not exist"))))
-                    .with(header, value)));
+    on.played.inject((request, _) ->
+        Optional.of(
+            (request.path().contains("/search")
+                    ? Response.json(200, Map.of("issues", List.of(), "isLast", true))
+                    : Response.json(404, Map.of("errorMessages", List.of("Does not exist"))))
+                .with(header, value)));
     List<Runnable> uses =
         List.of(
             () ->

@@ -34,7 +34,8 @@ final class PageAnswersTest {
         people:
           members: { hanako: { mail: Hanako@example.com }, taro: { mail: taro@example.com } }
           groups: { "@sre": [hanako, taro], "@csirt": [taro] }
-        accounts:""");
+        accounts:\
+        """);
     send("trigger", 1);
     send("trigger", 2);
   }

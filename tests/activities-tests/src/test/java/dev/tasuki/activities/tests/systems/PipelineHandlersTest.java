@@ -96,30 +96,29 @@ final class PipelineHandlersTest {
   @Test
   void codePipelineGetsTheSameTokenAgainAndRetriesTheStageThatFailed() {
     Map<String, List<JsonNode>> asked = new ConcurrentHashMap<>();
-    on.played.inject(
-        (request, _) -> {
-          String operation = request.header("x-amz-target").replaceFirst(".*\\.", "");
-          asked
-              .computeIfAbsent(operation, _ -> new CopyOnWriteArrayList<>())
-              .add(Json.read(request.body().text(), JsonNode.class));
-          String status = asked.containsKey("RetryStageExecution") ? "Succeeded" : "Failed";
-          return Optional.of(
-              ReceivedRequest.json(
-                  200,
-                  switch (operation) {
-                    case "GetPipeline" -> Map.of("pipeline", Map.of("version", 3));
-                    case "GetPipelineExecution" ->
-                        Map.of("pipelineExecution", Map.of("status", status, "pipelineVersion", 3));
-                    case "GetPipelineState" ->
-                        Map.of(
-                            "stageStates",
-                            List.of(
-                                stage("Source", "2", "Failed"),
-                                stage("Build", "1", "Succeeded"),
-                                stage("Deploy", "1", "Failed")));
-                    default -> Map.of("pipelineExecutionId", "1");
-                  }));
-        });
+    on.played.inject((request, _) -> {
+      String operation = request.header("x-amz-target").replaceFirst(".*\\.", "");
+      asked
+          .computeIfAbsent(operation, _ -> new CopyOnWriteArrayList<>())
+          .add(Json.read(request.body().text(), JsonNode.class));
+      String status = asked.containsKey("RetryStageExecution") ? "Succeeded" : "Failed";
+      return Optional.of(
+          ReceivedRequest.json(
+              200,
+              switch (operation) {
+                case "GetPipeline" -> Map.of("pipeline", Map.of("version", 3));
+                case "GetPipelineExecution" ->
+                    Map.of("pipelineExecution", Map.of("status", status, "pipelineVersion", 3));
+                case "GetPipelineState" ->
+                    Map.of(
+                        "stageStates",
+                        List.of(
+                            stage("Source", "2", "Failed"),
+                            stage("Build", "1", "Succeeded"),
+                            stage("Deploy", "1", "Failed")));
+                default -> Map.of("pipelineExecutionId", "1");
+              }));
+    });
     on.act(RunPipeline.CODEPIPELINE, dispatch("", ""));
     assertThat(on.act(RunPipeline.CODEPIPELINE, dispatch("", "")).id()).isEqualTo("1");
     assertThat(asked.get("StartPipelineExecution"))

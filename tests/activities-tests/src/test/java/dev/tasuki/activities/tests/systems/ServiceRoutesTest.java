@@ -166,11 +166,10 @@ final class ServiceRoutesTest {
             "not a list",
             "[" + " ".repeat(8 << 20) + "]",
             "larger than 8 MiB")
-        .forEach(
-            (body, said) -> {
-              proxy = _ -> text(200, body);
-              assertThatThrownBy(() -> alertmanager.read(NOW)).hasMessageContaining(said);
-            });
+        .forEach((body, said) -> {
+          proxy = _ -> text(200, body);
+          assertThatThrownBy(() -> alertmanager.read(NOW)).hasMessageContaining(said);
+        });
   }
 
   @Test

@@ -62,13 +62,12 @@ final class SystemsFixture implements AutoCloseable {
   private final Secrets secrets =
       Secrets.of(Map.of("TOKEN", played.token(), "ID", "AKIATEST", "WRONG", "planted-wrong-token"));
   private final SdkCalls aws =
-      new SdkCalls(
-          (_, call, _, _) ->
-              new AwsAccess.AwsGrant(
-                  call.account(),
-                  call.region(),
-                  Optional.of(URI.create(played.url() + "/aws")),
-                  AwsSessionCredentials.create("id", "secret", "session")));
+      new SdkCalls((_, call, _, _) ->
+          new AwsAccess.AwsGrant(
+              call.account(),
+              call.region(),
+              Optional.of(URI.create(played.url() + "/aws")),
+              AwsSessionCredentials.create("id", "secret", "session")));
   private String yaml =
       played.configuration("\"env:TOKEN\"") + MORE.replace("PLAYED", played.url());
   private MonitoringApis apis = read();
@@ -120,16 +119,15 @@ final class SystemsFixture implements AutoCloseable {
   /** Acts, while the connection of a POST to this path is cut; then probes. */
   <I extends Record> ProbeAnswer lose(
       String pathEnd, Moment moment, ActionContract<I, ?> contract, I input) {
-    played.inject(
-        (request, usual) -> {
-          if (!posts(request, pathEnd)) {
-            return Optional.of(usual.get());
-          }
-          if (moment == Moment.AFTER_EFFECT) {
-            var _ = usual.get();
-          }
-          return Optional.empty();
-        });
+    played.inject((request, usual) -> {
+      if (!posts(request, pathEnd)) {
+        return Optional.of(usual.get());
+      }
+      if (moment == Moment.AFTER_EFFECT) {
+        var _ = usual.get();
+      }
+      return Optional.empty();
+    });
     assertUnknown(() -> act(contract, input));
     heal();
     return probe(contract, input);
@@ -144,13 +142,12 @@ final class SystemsFixture implements AutoCloseable {
 
   /** Answers these requests in the system's place. JSON may be written with single quotes. */
   void answer(Predicate<Request> which, int status, String body) {
-    played.inject(
-        (request, usual) ->
-            Optional.of(
-                which.test(request)
-                    ? new LoopbackHttp.Response(
-                        status, "application/json", Content.of(body.replace('\'', '"')))
-                    : usual.get()));
+    played.inject((request, usual) ->
+        Optional.of(
+            which.test(request)
+                ? new LoopbackHttp.Response(
+                    status, "application/json", Content.of(body.replace('\'', '"')))
+                : usual.get()));
   }
 
   void heal() {
