@@ -107,6 +107,6 @@ record CommandHelp(CommandSpec spec) {
       String label = option.arity().min() > 0 ? " %s" : " [%s]";
       names.add(names.removeLast() + label.formatted(option.paramLabel()));
     }
-    return names;
+    return List.copyOf(names);
   }
 }

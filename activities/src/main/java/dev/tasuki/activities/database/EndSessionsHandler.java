@@ -82,7 +82,7 @@ public record EndSessionsHandler(
     }
     idle.forEach((client, ids) ->
         effects.add(Text.of("sessions.ends-idle", client, String.join(", ", ids))));
-    return effects;
+    return List.copyOf(effects);
   }
 
   private static Outcome<Output> end(SessionServer server, Input input, Attempt attempt)

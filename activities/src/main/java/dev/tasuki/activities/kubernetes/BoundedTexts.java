@@ -39,7 +39,7 @@ record BoundedTexts(List<String> items) {
     shown.forEach(line -> lines.add(Text.literal(joined(line))));
     lines.set(lines.size() - 1, last(shown.getLast(), shown.stream().mapToInt(List::size).sum()));
     lines.set(0, Text.of("list.counted", head, items.size(), lines.getFirst()));
-    return lines;
+    return List.copyOf(lines);
   }
 
   private Text all() {

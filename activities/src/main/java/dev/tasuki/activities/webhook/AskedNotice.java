@@ -64,7 +64,7 @@ record AskedNotice(RunView view, Locale language, ZoneId zone) {
     List<String> lines = new ArrayList<>();
     card.riskiestFirst().stream().limit(Math.max(0, room - 1)).forEach(it -> lines.add(change(it)));
     lines.add(text("notices.webhook.more", card.changes().size() - lines.size()));
-    return lines;
+    return List.copyOf(lines);
   }
 
   /** The effects are cut, so that the risk and the undo keep their place in the line. */

@@ -23,6 +23,7 @@ import dev.tasuki.values.problem.Severity;
 import dev.tasuki.values.yaml.YamlWriter;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -157,7 +158,7 @@ public final class PermissionsCommand extends LibraryCommand {
     terminal().complain(text("cli.permissions.left-out"));
     Map<String, CheckedRunbook> shipped = new TreeMap<>(Library.shipped().runbooks());
     shipped.keySet().retainAll(leftOut);
-    return shipped;
+    return Collections.unmodifiableMap(shipped);
   }
 
   private static List<PinnedRunbook> pinned(Collection<CheckedRunbook> wanted) {

@@ -80,7 +80,7 @@ public final class OutputWatch {
     logs.sort(Comparator.comparing(ScriptLog::started));
     List<String> lines = new ArrayList<>();
     logs.stream().filter(log -> steps.test(log.step())).forEach(log -> addLines(log, lines));
-    return lines;
+    return List.copyOf(lines);
   }
 
   private void addLines(ScriptLog log, List<String> lines) {

@@ -133,7 +133,7 @@ public final class ShowCommand extends OneRunCommand {
     List<String> lines = new ArrayList<>(List.of(text("cli.items.none-in-state", state)));
     LoopCard.of(view, language(), UnaryOperator.identity())
         .forEach(loop -> lines.add(TerminalText.line(loop.headline())));
-    return lines;
+    return List.copyOf(lines);
   }
 
   /** "failed" takes the unreachable items too, as "retry-failed" and "rerun-failed" do. */

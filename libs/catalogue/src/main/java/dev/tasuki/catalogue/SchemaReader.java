@@ -278,7 +278,7 @@ final class SchemaReader {
     for (Object constant : plain.getEnumConstants()) {
       words.add(word(plain, ((Enum<?>) constant).name()));
     }
-    return words;
+    return List.copyOf(words);
   }
 
   private static String word(Class<?> type, String constant) {

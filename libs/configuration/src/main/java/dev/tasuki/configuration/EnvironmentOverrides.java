@@ -161,7 +161,7 @@ public final class EnvironmentOverrides {
         paths.add(path);
       }
     }
-    return paths;
+    return List.copyOf(paths);
   }
 
   private static String variable(List<String> path) {

@@ -55,7 +55,7 @@ public final class CopyCheck {
         warnings.addAll(outdated(origin.get(), runbook, name));
       }
     }
-    return warnings;
+    return List.copyOf(warnings);
   }
 
   private static Optional<Problem> upstream(Origin origin, Path runbook) {

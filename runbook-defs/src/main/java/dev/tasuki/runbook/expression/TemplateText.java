@@ -88,19 +88,21 @@ public record TemplateText(List<Part> parts, Optional<Flaw> flaw) {
     int depth = 0;
     int at = from;
     while (at < text.length()) {
-      char c = text.charAt(at);
-      if (c == '"' || c == '\'') {
-        at = endOfString(text, at);
-        if (at < 0) {
-          return -1;
+      switch (text.charAt(at)) {
+        case '"', '\'' -> {
+          at = endOfString(text, at);
+          if (at < 0) {
+            return -1;
+          }
         }
-      } else if (c == '{') {
-        depth++;
-      } else if (c == '}') {
-        if (depth == 0) {
-          return at;
+        case '{' -> depth++;
+        case '}' -> {
+          if (depth == 0) {
+            return at;
+          }
+          depth--;
         }
-        depth--;
+        default -> {}
       }
       at++;
     }

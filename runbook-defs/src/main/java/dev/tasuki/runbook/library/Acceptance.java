@@ -79,6 +79,6 @@ public record Acceptance(Library library, List<Problem> errors) {
                 .withHint(Text.of("branch.replaces.hint")));
       }
     }
-    return found;
+    return List.copyOf(found);
   }
 }

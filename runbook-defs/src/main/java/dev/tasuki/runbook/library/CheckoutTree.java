@@ -46,7 +46,7 @@ record CheckoutTree(Path root) implements BranchFiles.Tree {
             return found.size() < most ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
           }
         });
-    return found;
+    return List.copyOf(found);
   }
 
   private static BranchFiles.Entry entry(Path root, Path file, boolean regular) {

@@ -83,7 +83,7 @@ public record RunnerRoles(String namespace, ClusterRoles rules, List<String> sec
         }
       }
     }
-    return rights;
+    return List.copyOf(rights);
   }
 
   private static Permission.Rbac rule(String group, String resource, String... verbs) {

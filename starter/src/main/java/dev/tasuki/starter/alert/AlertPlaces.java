@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -90,7 +91,7 @@ final class AlertPlaces {
         return Map.of();
       }
     }
-    return places;
+    return Collections.unmodifiableMap(places);
   }
 
   private static void add(JsonNode entity, Map<String, Set<AlertPlace>> places) {

@@ -52,7 +52,7 @@ final class ReplicaEpisodes {
     }
     known.addAll(firing.stream().filter(one -> find(one, known).isEmpty()).toList());
     episodes.put(key, List.copyOf(known));
-    return known;
+    return List.copyOf(known);
   }
 
   /** Whether it fires, and its replica has not begun to fire anew, as it does after a restart. */

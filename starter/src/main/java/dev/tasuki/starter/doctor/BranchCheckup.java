@@ -47,7 +47,7 @@ record BranchCheckup(
     if (errors.isEmpty()) {
       found.add(Diagnosis.good(part(), Text.of("branch.accepted", origin).in(language)));
       found.addAll(RunbooksCheckup.of(checked.library(), language));
-      return found;
+      return List.copyOf(found);
     }
     String fix = Text.of("branch.refused.fix").in(language);
     found.add(
@@ -61,6 +61,6 @@ record BranchCheckup(
                 SourceState.Refusal.place(error) + ": " + error.text().oneLine().in(language),
                 error.hintText().map(hint -> hint.in(language)).orElse(fix)))
         .forEach(found::add);
-    return found;
+    return List.copyOf(found);
   }
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.simulator;
 
+import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
@@ -102,7 +103,7 @@ final class Doubts {
     if (call.kind() != CallKind.CHANGE || until.isEmpty() || until.containsKey(step(call))) {
       return Set.of();
     }
-    return new TreeSet<>(Maps.filterValues(until, now::isBefore).keySet());
+    return ImmutableSortedSet.copyOf(Maps.filterValues(until, now::isBefore).keySet());
   }
 
   private static String step(RunOrder.Call call) {

@@ -255,7 +255,7 @@ final class WorkerParts implements AutoCloseable {
         .anyMatch(action -> action.origin() instanceof ActionOrigin.PluginJar)) {
       all.add(new LeftOut(OwnActions.KEY, Text.of("checkup.plugins.code.skipped").in(language)));
     }
-    return all;
+    return List.copyOf(all);
   }
 
   private SortedMap<String, Text> loadFailures() {

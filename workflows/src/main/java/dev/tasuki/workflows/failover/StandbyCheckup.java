@@ -93,7 +93,7 @@ public record StandbyCheckup(
         found.add(answerOf(other));
       }
     }
-    return found;
+    return List.copyOf(found);
   }
 
   private Diagnosis answerOf(String standby) throws IOException {
@@ -142,7 +142,7 @@ public record StandbyCheckup(
       return List.of(Diagnosis.good(part(), say(key, cluster)));
     }
     problems.addFirst(wrong("checkup.standby.could-not", cluster));
-    return problems;
+    return List.copyOf(problems);
   }
 
   private List<Diagnosis> ofTemporal() {
@@ -158,7 +158,7 @@ public record StandbyCheckup(
     }
     beat.ifPresent(it ->
         comparison.apply(it.processes()).stream().filter(Diagnosis::wrong).forEach(problems::add));
-    return problems;
+    return List.copyOf(problems);
   }
 
   private List<String> processes() {

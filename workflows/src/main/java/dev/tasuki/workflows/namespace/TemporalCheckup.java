@@ -58,7 +58,7 @@ public final class TemporalCheckup implements Checkup {
       return List.of(refused(namespace.place(), e.getStatus(), language));
     }
     found.addAll(attributes.look());
-    return found;
+    return List.copyOf(found);
   }
 
   /** Why a worker or starter cannot work: what Temporal answered, or that it did not. */

@@ -160,7 +160,7 @@ public record DiagnoseLoadBalancerHandler(AwsCalls aws, InstantSource clock)
               targets.items("targetHealthDescriptions"),
               tags.map(answer -> tags(answer, arn))));
     }
-    return groups;
+    return List.copyOf(groups);
   }
 
   private static Map<String, String> tags(AwsAnswer answer, String arn) {

@@ -106,7 +106,7 @@ record GiteaRules(GiteaForge project, PullRequest request) {
     if (branch.isTrue("/enable_status_check")) {
       awaited.addAll(checks(branch));
     }
-    return awaited;
+    return List.copyOf(awaited);
   }
 
   private long approvals() {

@@ -75,7 +75,7 @@ public final class FieldItems {
       ObjectField next = item(field, items.size());
       String value = values.getOrDefault(next, objects.value(next));
       if (value.isEmpty()) {
-        return items;
+        return List.copyOf(items);
       }
       items.add(value);
     }

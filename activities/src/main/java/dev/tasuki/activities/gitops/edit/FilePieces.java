@@ -28,7 +28,7 @@ record FilePieces(String file, TextItems now, String source, TextItems earlier) 
     List<Piece> pieces = new ArrayList<>();
     pair.now.differences(pair.earlier).forEach(hunk -> pieces.addAll(pair.ofHunk(hunk)));
     if (now.isPresent() && earlier.isPresent()) {
-      return pieces;
+      return List.copyOf(pieces);
     }
     Piece all = pair.piece(new Edit(0, pair.now.size(), 0, pair.earlier.size()), pieces, true);
     return List.of(new Piece(all.splice(), all.removed(), earlier, pieces, true));

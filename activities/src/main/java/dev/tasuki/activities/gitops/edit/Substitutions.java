@@ -61,7 +61,7 @@ record Substitutions(ObjectField field, String present, String wanted) {
         pieces.add(part);
       }
     }
-    return pieces;
+    return List.copyOf(pieces);
   }
 
   private static List<Piece> occurrences(String file, String text, String word, String other) {

@@ -113,7 +113,7 @@ public final class ClusterCheckup implements Checkup {
             Diagnosis.leftOut(
                 part() + ".change", Text.of("checkup.cluster.change.none").in(language)));
       }
-      return found;
+      return List.copyOf(found);
     } catch (KubernetesClientException e) {
       return List.of(unreached(address, e));
     }
@@ -153,7 +153,7 @@ public final class ClusterCheckup implements Checkup {
         return List.of(failed.text());
       }
     }
-    return found;
+    return List.copyOf(found);
   }
 
   /** Whether an identity may list the pods of all namespaces. */

@@ -1,5 +1,7 @@
 package dev.tasuki.activities.kubernetes.container;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
@@ -38,11 +40,11 @@ record NetTarget(String text, List<String> argv) {
   static NetTarget of(String text) {
     Matcher name = DNS.matcher(text);
     if (name.matches()) {
-      return asking(text, "dns", name.group(1));
+      return asking(text, "dns", group(name, 1));
     }
     Matcher connection = CONNECTION.matcher(text);
-    if (connection.matches() && port(connection.group(3))) {
-      return asking(text, connection.group(1), connection.group(2), connection.group(3));
+    if (connection.matches() && port(group(connection, 3))) {
+      return asking(text, group(connection, 1), group(connection, 2), group(connection, 3));
     }
     Matcher web = WEB.matcher(text);
     if (web.matches() && (web.group(2) == null || port(web.group(2)))) {
@@ -50,6 +52,10 @@ record NetTarget(String text, List<String> argv) {
     }
     throw new RunbookException(
         RunbookError.INPUT_INVALID, Text.of("net.bad-target", AnswerLimits.text(text)));
+  }
+
+  private static String group(Matcher matched, int number) {
+    return requireNonNull(matched.group(number));
   }
 
   private static NetTarget asking(String text, String... arguments) {

@@ -62,7 +62,7 @@ final class FluxSources {
             .ifPresent(found::add);
       }
     }
-    return found;
+    return List.copyOf(found);
   }
 
   /** The spec has the paths in the repository, if they are known. */

@@ -66,7 +66,7 @@ final class DrainEffects {
                 "drain.waits", PodFields.nameOf(pod), covering.getFirst().getMetadata().getName()));
       }
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static Map<String, Long> byOwner(List<Pod> pods) {

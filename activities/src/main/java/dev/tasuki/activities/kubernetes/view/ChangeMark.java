@@ -75,7 +75,7 @@ public final class ChangeMark {
       String step = field.getKey().replace("~", "~0").replace("/", "~1");
       fields.addAll(replaced(at + "/" + step, field.getValue(), after.path(field.getKey())));
     }
-    return fields;
+    return List.copyOf(fields);
   }
 
   /** An item that has only moved within its list is not replaced. */

@@ -35,7 +35,7 @@ public final class DependentStatements {
         joined.add(statement);
       }
     }
-    return joined;
+    return List.copyOf(joined);
   }
 
   /** Whether its first line reads the exit code of the statement before it. */

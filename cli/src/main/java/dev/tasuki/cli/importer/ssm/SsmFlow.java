@@ -189,7 +189,7 @@ final class SsmFlow {
         steps.getFirst().decide(draft.text("draft.todo.failure", key + ": " + step.text(key)));
       }
     }
-    return steps;
+    return List.copyOf(steps);
   }
 
   private static String holds(DraftStep read) {

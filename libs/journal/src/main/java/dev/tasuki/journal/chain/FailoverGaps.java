@@ -62,7 +62,7 @@ public final class FailoverGaps {
           .forEach(row ->
               gaps.add(Text.of("failover.gap.overlap", version, row.step(), row.run(), row.at())));
     }
-    return gaps;
+    return List.copyOf(gaps);
   }
 
   private static List<Mark> marks(JournalStore store) throws IOException {

@@ -113,7 +113,7 @@ record LiveTree(RunText.Style style, boolean samples) {
     if (to < rows.size()) {
       shown.set(room - 1, hidden("view.follow.below", rows.subList(to - 1, rows.size())));
     }
-    return shown;
+    return List.copyOf(shown);
   }
 
   /** The first of the most urgent rows. Between two steps, it is the last one that has begun. */

@@ -215,6 +215,6 @@ public record FindingCard(
               + (cause.container().isEmpty() ? "" : " -c " + cause.container())
               + namespace);
     }
-    return commands;
+    return List.copyOf(commands);
   }
 }

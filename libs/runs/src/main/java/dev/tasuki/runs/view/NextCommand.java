@@ -81,7 +81,7 @@ final class NextCommand {
               Stream.of(Text.of("view.next.left-open").in(language)), commands.stream())
           .toList();
     }
-    return commands;
+    return List.copyOf(commands);
   }
 
   private Stream<String> fix(RunView view, FixOffer offer) {

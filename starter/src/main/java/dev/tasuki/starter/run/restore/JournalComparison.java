@@ -15,6 +15,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -115,7 +116,7 @@ record JournalComparison(
         break;
       }
     }
-    return missing;
+    return Collections.unmodifiableSet(missing);
   }
 
   /**

@@ -71,7 +71,7 @@ public final class StatusLines {
         .findings()
         .forEach(found ->
             lines.add(row(found.runbook(), said(Target.shown(found.target())), said(found.why()))));
-    return lines;
+    return List.copyOf(lines);
   }
 
   private String freeze(FreezeView freeze) {

@@ -58,7 +58,7 @@ public final class AlteredInputs {
     }
     List<Node> cleanup = new ArrayList<>(node.undo);
     node.outwards().forEach(around -> cleanup.addAll(around.lastly));
-    return cleanup;
+    return List.copyOf(cleanup);
   }
 
   /**

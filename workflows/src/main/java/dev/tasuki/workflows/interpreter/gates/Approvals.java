@@ -247,7 +247,7 @@ final class Approvals {
       FactChange.between(part.facts(), found)
           .forEach(change -> differences.add(change.inWords(node.path + " ", 200)));
     }
-    return differences;
+    return List.copyOf(differences);
   }
 
   /** The facts that approvers saw; absent if the step's inputs were not known then. */

@@ -40,7 +40,7 @@ final class ExcludedApprovers {
             run.start.body().requester().name(), ExcludedApprover.Why.REQUESTER, ""));
     run.memory.changers.forEach(
         who -> all.add(new ExcludedApprover(who, ExcludedApprover.Why.INPUT, "")));
-    return all;
+    return List.copyOf(all);
   }
 
   private static boolean read(Run run, String form) {

@@ -134,7 +134,7 @@ final class CoveredItems {
 
   private List<List<Node>> shownGroups() {
     if (values.size() <= ALL_SHOWN) {
-      return groups;
+      return Collections.unmodifiableList(groups);
     }
     return Stream.concat(
             groups.stream().limit(MOST_GROUPS),

@@ -51,7 +51,7 @@ record ActionsComparison(
               PART, Text.of("checkup.actions.same", names.apply(others.keySet())).in(language)));
     }
     found.addAll(unreached(running, others.keySet()));
-    return found;
+    return List.copyOf(found);
   }
 
   private List<Diagnosis> differences(String entry, Collection<ActionsReport> others) {

@@ -229,7 +229,7 @@ public final class SharingCheckup implements Checkup {
     if (process.isEmpty() && settings.containsKey(SharedSetting.FILE)) {
       found.addAll(files.of(others.values(), this::names, language));
     }
-    return found;
+    return List.copyOf(found);
   }
 
   /** Also notes what this process lacks, for its own report. */

@@ -123,6 +123,6 @@ public final class IsolateInstanceHandler extends AwsHandler<Input, Output>
     }
     left.forEach(one ->
         effects.add(Text.of("isolate.interface", one.id(), String.join(", ", one.groups()))));
-    return effects;
+    return List.copyOf(effects);
   }
 }

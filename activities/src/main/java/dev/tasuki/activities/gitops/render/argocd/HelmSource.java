@@ -135,7 +135,7 @@ final class HelmSource {
     Set<String> seen = new HashSet<>();
     all.removeIf(
         file -> (file.matched() && places.contains(file.place())) || !seen.add(file.place()));
-    return all;
+    return List.copyOf(all);
   }
 
   /** Helm 3 reads only the first document of a file. Helm 4, since Argo CD 3.5, merges them. */

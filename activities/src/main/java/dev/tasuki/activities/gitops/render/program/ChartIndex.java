@@ -92,7 +92,7 @@ final class ChartIndex {
                 fields.get("version"), fields.get("urls"), fields.getOrDefault("digest", "")));
       }
     }
-    return releases;
+    return List.copyOf(releases);
   }
 
   /** The reader gets the first event of each value, and has to take the others. */
