@@ -1,6 +1,6 @@
 module dev.tasuki/tools/controllers/argo-cd
 
-go 1.26.8
+go 1.27.0
 
 require (
 	github.com/argoproj/argo-cd/v3 v3.2.11

@@ -1,6 +1,6 @@
 module dev.tasuki/tools/kubernetes/control-plane
 
-go 1.25.0
+go 1.27.0
 
 replace k8s.io/api => k8s.io/api v0.35.4
 

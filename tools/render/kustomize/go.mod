@@ -1,6 +1,6 @@
 module dev.tasuki/tools/render/kustomize
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/blang/semver/v4 v4.0.0 // indirect

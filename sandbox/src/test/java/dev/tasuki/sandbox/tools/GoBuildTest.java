@@ -64,7 +64,7 @@ class GoBuildTest {
         bin.resolve("go"),
         """
         case $1 in
-        version) echo "go version go1.26.8 linux/amd64" ;;
+        version) echo "go version go1.27.5 linux/amd64" ;;
         list) echo v1.35.4 ;;
         build) echo "$*" >>"%s"; %s ;;
         esac
@@ -252,6 +252,6 @@ class GoBuildTest {
 
     assertThatThrownBy(() -> cache("").fetchKubernetes())
         .hasMessageContaining("go1.18.1")
-        .hasMessageContaining("install Go 1.26 or newer");
+        .hasMessageContaining("install Go 1.27 or newer");
   }
 }
