@@ -14,13 +14,12 @@ from collections.abc import Callable
 from contextlib import ExitStack, suppress
 from http.client import HTTPException
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 from urllib.request import Request, urlopen
 
 from api import Object
 from speed import log
 
-T = TypeVar("T")
 PATIENCE = 600
 PORTS = iter(random.sample(range(10_000, 20_000), 1_000))
 RESOURCES = Path(__file__).resolve().parents[3] / "sandbox/src/main/resources/dev/tasuki/sandbox"
@@ -38,7 +37,7 @@ def free_port() -> str:
             return str(server.getsockname()[1])
 
 
-def until(what: str, read: Callable[[], T | None], every: float = 0.5) -> T:
+def until[T](what: str, read: Callable[[], T | None], every: float = 0.5) -> T:
     """Returns the first answer that is not empty. A server may be away in the meantime."""
     end, problem = time.monotonic() + PATIENCE, "none"
     while time.monotonic() < end:

@@ -55,10 +55,10 @@ class Block:
                 self.items.append((m[1], (m[2] or "").strip(), lines[i + 1 : j]))
             i = j
 
-    def all(self) -> list[tuple[str, "Block"]]:
+    def all(self) -> list[tuple[str, Block]]:
         return [(k, Block(below, v)) for k, v, below in self.items]
 
-    def __getitem__(self, key: str) -> "Block":
+    def __getitem__(self, key: str) -> Block:
         return next((Block(b, v) for k, v, b in self.items if k == key), Block([]))
 
     def text(self, key: str) -> str:
@@ -164,7 +164,7 @@ class Case:
         return D.datetime.strptime(text, "%a, %d %b %Y %H:%M:%S %z")
 
     def iso(self, t: D.datetime) -> str:
-        return (t + self.shift).astimezone(D.timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
+        return (t + self.shift).astimezone(D.UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
 
     def time(self, text: str) -> str | None:
         return self.iso(self.parse(text)) if text and "0001" not in text and "1970" not in text else None
@@ -533,7 +533,7 @@ class Case:
             elif m := re.search(r'"(?:timestamp|time)": ?"(\d{4}-\d\d-\d\dT[\d:]{8})', line):
                 t = D.datetime.fromisoformat(m[1] + "+00:00")
             elif m := re.search(r'"(?:timestamp|time|epochSecond)": ?(\d{10})', line):
-                t = D.datetime.fromtimestamp(int(m[1]), D.timezone.utc)
+                t = D.datetime.fromtimestamp(int(m[1]), D.UTC)
             last = t or last
             out.append(
                 (last or (self.parse(ended) if ended else self.clock), line)

@@ -9,9 +9,7 @@ import time
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import TypeVar
 
-T = TypeVar("T")
 PATIENCE = 900
 TICKS = os.sysconf("SC_CLK_TCK")
 PORTS = iter(random.sample(range(10_000, 20_000), 1_000))
@@ -24,7 +22,7 @@ def free_port() -> int:
             return int(server.getsockname()[1])
 
 
-def await_value(what: str, look: Callable[[], T | None], every: float = 0.1) -> T:
+def await_value[T](what: str, look: Callable[[], T | None], every: float = 0.1) -> T:
     """Looks again after so many seconds, and less often as time passes, so that looking takes little from what is timed."""
     began = time.monotonic()
     while not (value := look()):

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** The Python that installs the pinned packages, some of which need a recent one. */
 final class PythonProgram {
-  private static final int OLDEST_MINOR = 11;
+  private static final int OLDEST_MINOR = 15;
   static final String OLDEST = "3." + OLDEST_MINOR;
   private static final Pattern VERSION = Pattern.compile("Python (3\\.(\\d{1,3})\\S*)");
 

@@ -26,7 +26,7 @@ final class PythonProgramTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.9.6", "3.10.12"})
+  @ValueSource(strings = {"3.9.6", "3.14.8"})
   void anOldPythonIsNamedBeforeAnythingIsInstalled(String version) throws IOException {
     Path python = python(version);
     ToolsCache cache =
@@ -37,21 +37,24 @@ final class PythonProgramTest {
             Locale.ENGLISH);
 
     assertThatThrownBy(cache::fetch)
-        .hasMessageContainingAll(python + " is Python " + version, "3.11 or newer");
+        .hasMessageContainingAll(python + " is Python " + version, "3.15 or newer");
     assertThat(cache.installedTemporal()).isEmpty();
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.11.0", "3.14.0rc1"})
+  @ValueSource(strings = {"3.15.0", "3.16.0rc1"})
   void aRecentPythonIsUsed(String version) throws IOException {
     assertThat(python(version)).isEqualTo(PythonProgram.on(folder.toString()));
   }
 
   @Test
   void thePagesNameTheVersionForWhichThePackagesArePinned() {
+    assertThat(CHECKOUT.resolve(".python-version")).hasContent(PythonProgram.OLDEST);
+    assertThat(CHECKOUT.resolve("tools/requirements.txt"))
+        .content()
+        .contains("--python-version " + PythonProgram.OLDEST);
     for (String file :
         List.of(
-            "tools/requirements.txt",
             "README.md",
             "README.ja.md",
             "docs/start/scenarios.md",
