@@ -53,53 +53,56 @@
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
 
-    <mcp.version>2.0.1</mcp.version>
-    <micronaut.version>4.10.17</micronaut.version>
+    <mcp.version>2.2.1</mcp.version>
+    <!-- Version 5 and fabric8 8 need Jackson 3, while Tasuki and Temporal use Jackson 2. -->
+    <micronaut.version>4.10.21</micronaut.version>
     <temporal.version>1.38.0</temporal.version>
     <aws.version>2.40.2</aws.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
-    <jte.version>3.2.1</jte.version>
+    <jackson.version>2.23.1</jackson.version>
+    <guava.version>33.8.0-jre</guava.version>
+    <jte.version>3.2.5</jte.version>
     <jmespath.version>0.6.0</jmespath.version>
-    <fabric8.version>7.8.0</fabric8.version>
-    <slack.version>1.48.0</slack.version>
-    <java-websocket.version>1.6.0</java-websocket.version>
+    <fabric8.version>7.9.1</fabric8.version>
+    <slack.version>1.61.0</slack.version>
+    <java-websocket.version>1.6.1</java-websocket.version>
+    <!-- 0.15 fails at some expressions that have a value in this one (ExpressionsTest). That would break released runbooks, and the replay of open runs. -->
     <cel.version>0.14.0</cel.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
-    <jgit.version>7.8.1.202611041320-r</jgit.version>
-    <sshd.version>2.20.1</sshd.version>
-    <re2j.version>1.8</re2j.version>
-    <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
-    <!-- What dev.cel is generated for; code generated for 3.25, as Temporal's, runs on it too, not the other way round. -->
-    <protobuf.version>4.35.1</protobuf.version>
-    <nimbus-jose-jwt.version>10.6</nimbus-jose-jwt.version>
-    <oauth2-oidc-sdk.version>11.32</oauth2-oidc-sdk.version>
+    <jgit.version>8.0.0.202612020050-r</jgit.version>
+    <sshd.version>2.21.0</sshd.version>
+    <re2j.version>1.9</re2j.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <!-- At least what dev.cel is generated for; code generated for 3.25, as Temporal's, runs on it too, not the other way round. -->
+    <protobuf.version>4.37.1</protobuf.version>
+    <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
+    <oauth2-oidc-sdk.version>11.39.1</oauth2-oidc-sdk.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <!-- PDFBox and the HTTP clients bring different ones, and the archive has room for one. -->
-    <commons-logging.version>1.2</commons-logging.version>
+    <commons-logging.version>1.4.0</commons-logging.version>
     <!-- Likewise for the OpenID library and the sandbox. -->
-    <json-smart.version>2.5.2</json-smart.version>
-    <openapi-generator.version>7.16.0</openapi-generator.version>
-    <commonmark.version>0.29.0</commonmark.version>
+    <json-smart.version>2.6.1</json-smart.version>
+    <openapi-generator.version>7.27.0</openapi-generator.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <postgresql.version>42.7.15</postgresql.version>
     <!-- Also for MySQL, whose own driver is under the GPL. -->
-    <mariadb.version>3.5.11</mariadb.version>
-    <mssql.version>13.6.2.jre11</mssql.version>
+    <mariadb.version>4.0.0</mariadb.version>
+    <mssql.version>13.6.3.jre11</mssql.version>
     <subethasmtp.version>7.2.2</subethasmtp.version>
     <picocli.version>4.7.7</picocli.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.14.1</junit.version>
-    <assertj.version>3.27.6</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
+    <junit.version>6.1.3</junit.version>
+    <assertj.version>3.27.7</assertj.version>
+    <archunit.version>1.5.1</archunit.version>
     <!-- The last one on Jackson 2. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <google-java-format.version>2.0.0</google-java-format.version>
-    <!-- From 3.6 on, it can share test classes among JVMs that are newer than Maven's own. -->
-    <surefire.version>3.6.1</surefire.version>
+    <surefire.version>3.7.0</surefire.version>
     <!-- The integration tests of "mvn verify": the shipped runbooks' tests, the replays and the main job. The profile "integration" adds all others. -->
     <included.its>**/ShippedRunbookTestsIT.java,**/TwoJvmsIT.java,**/MainJobIT.java</included.its>
     <skipITs>${skipTests}</skipITs>
@@ -125,6 +128,13 @@
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>bom</artifactId>
         <version>${aws.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -282,7 +292,12 @@
         <!-- Others bring along different ones; the archive has one jar of each. -->
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
-        <version>3.18.0</version>
+        <version>3.22.0</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${guava.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>
@@ -323,7 +338,7 @@
       <dependency>
         <groupId>commons-codec</groupId>
         <artifactId>commons-codec</artifactId>
-        <version>1.17.1</version>
+        <version>1.23.0</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.jgit</groupId>
@@ -437,11 +452,6 @@
         <version>${fabric8.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.fabric8</groupId>
-        <artifactId>kubernetes-server-mock</artifactId>
-        <version>${fabric8.version}</version>
-      </dependency>
-      <dependency>
         <groupId>com.slack.api</groupId>
         <artifactId>slack-api-client</artifactId>
         <version>${slack.version}</version>
@@ -463,7 +473,7 @@
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit-junit6</artifactId>
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
@@ -491,7 +501,7 @@
         <!-- Temporal and Slack's client want different ones, and the archive has each jar once. -->
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
-        <version>2.12.1</version>
+        <version>2.15.0</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -526,23 +536,23 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
-        </plugin>
-        <plugin>
-          <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.0</version>
         </plugin>
         <plugin>
+          <artifactId>maven-jar-plugin</artifactId>
+          <version>3.5.1</version>
+        </plugin>
+        <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
           <executions>
             <!-- The launcher and the sandbox start each application with the class path written here. -->
             <execution>
@@ -574,7 +584,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.15.0</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <proc>none</proc>
@@ -584,19 +594,6 @@
               <!-- processing: warns of every annotation that no processor claims; classfile, path: of other people's jars. -->
               <arg>-Xlint:all,-processing,-classfile,-path</arg>
               <arg>-Werror</arg>
-              <!-- For the javac of a toolchain. On JDK 25 it runs inside Maven (.mvn/jvm.config), which saves a third of the time. -->
-              <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
-              <arg>-J-XX:-BytecodeVerificationRemote</arg>
-              <arg>-J-XX:MetaspaceSize=256m</arg>
-              <arg>-J-Xms384m</arg>
-              <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
-              <arg>-J-XX:+UseTransparentHugePages</arg>
-              <arg>-J-XX:+AutoCreateSharedArchive</arg>
-              <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/target/javac.jsa</arg>
-              <arg>-J-Xlog:disable</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -663,7 +660,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.9.1</version>
         <executions>
           <!-- "-pl MODULE" brings along what the module needs (.mvn/maven.config), and tests only the module. -->
           <execution>
@@ -708,7 +705,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>house-rules</id>
@@ -718,14 +715,18 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                  <message>Maven must run on JDK 25 or later. Run: export JAVA_HOME=$(./tasuki --print-java-home)</message>
+                </requireJavaVersion>
                 <requirePluginVersions>
                   <unCheckedPluginList>org.apache.maven.plugins:maven-site-plugin</unCheckedPluginList>
                 </requirePluginVersions>
                 <bannedDependencies>
                   <searchTransitive>false</searchTransitive>
-                  <message>Fakes are written by hand and record (no mocking library); records need no Lombok; JUnit is 5.</message>
+                  <message>Fakes are written by hand and record (no mocking library); records need no Lombok; JUnit is 6.</message>
                   <excludes>
                     <exclude>junit:junit</exclude>
                     <exclude>org.mockito</exclude>
@@ -738,6 +739,24 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <version>3.12.0</version>
+        <configuration>
+          <java>
+            <includes>
+              <include>src/main/java/**/*.java</include>
+              <include>src/test/java/**/*.java</include>
+              <!-- The examples are no modules, so the root formats them. -->
+              <include>examples/**/src/*/java/**/*.java</include>
+            </includes>
+            <googleJavaFormat>
+              <version>${google-java-format.version}</version>
+            </googleJavaFormat>
+          </java>
+        </configuration>
       </plugin>
     </plugins>
   </build>
@@ -787,60 +806,6 @@
             </plugin>
           </plugins>
         </pluginManagement>
-      </build>
-    </profile>
-    <!-- google-java-format parses with the javac that Maven runs on; one older than 21 cannot read our sources. .ci/lint uses 25. -->
-    <profile>
-      <id>format</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.12.0</version>
-            <configuration>
-              <java>
-                <includes>
-                  <include>src/main/java/**/*.java</include>
-                  <include>src/test/java/**/*.java</include>
-                  <!-- The examples are no modules, so the root formats them. -->
-                  <include>examples/**/src/*/java/**/*.java</include>
-                </includes>
-                <googleJavaFormat>
-                  <version>${google-java-format.version}</version>
-                </googleJavaFormat>
-              </java>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- Finds a JDK 25 where Maven runs on an older one. .mvn/jvm.config silences the warning, for each module, that the plugin is not marked as safe for "-T". -->
-    <profile>
-      <id>toolchain</id>
-      <activation>
-        <jdk>(,25)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <version>3.3.0</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>select-jdk-toolchain</goal>
-                </goals>
-                <configuration>
-                  <version>[25,)</version>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
       </build>
     </profile>
   </profiles>

@@ -65,7 +65,6 @@
                   <delete>
                     <fileset dir="${project.build.directory}" includes="apidocs/**,*-sources.jar,*-javadoc.jar"/>
                   </delete>
-                  <!-- The JRE that Debian's Maven runs on has this module, but no javadoc command. -->
                   <java module="jdk.javadoc" classname="jdk.javadoc.internal.tool.Main" fork="true" failonerror="true" logError="true">
                     <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Duser.language=en"/>
                     <arg line="-quiet -notimestamp -noindex -nohelp -encoding UTF-8 -Xdoclint:all,-missing"/>
@@ -107,7 +106,7 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
-        <version>0.25.1</version>
+        <version>1.1.0</version>
         <configuration>
           <skip>${maven.test.skip}</skip>
           <oldVersion>

@@ -59,6 +59,7 @@ final class LoggedHarmTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '%',
       textBlock =
           """
           WARN parcel 17 was rejected by the sorter # errors

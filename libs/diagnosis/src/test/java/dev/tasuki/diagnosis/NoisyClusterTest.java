@@ -44,6 +44,7 @@ class NoisyClusterTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '%',
       value = {
         "ERROR coupon 17 is not valid#''",
         "ERROR Post https://pay.example.com/v1: i/o timeout#dependency Deployment/web manual",

@@ -27,6 +27,7 @@ class WorkloadFixesTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '%',
       quoteCharacter = '`',
       textBlock =
           """
@@ -185,6 +186,7 @@ class WorkloadFixesTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '%',
       textBlock =
           """
           plugin type=calico failed (add): no IPs available in pools#pod-addresses Node/node-a manual
@@ -205,6 +207,7 @@ class WorkloadFixesTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '%',
       quoteCharacter = '`',
       textBlock =
           """
@@ -267,6 +270,7 @@ class WorkloadFixesTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '%',
       quoteCharacter = '`',
       textBlock =
           """

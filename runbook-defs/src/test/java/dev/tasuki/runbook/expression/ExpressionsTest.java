@@ -62,6 +62,17 @@ final class ExpressionsTest {
     assertThat(Expressions.test(new Expression(condition), BINDINGS)).isTrue();
   }
 
+  /** CEL 0.15 fails at these, so an open run would take another path when it is replayed. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "type(7) == type({})",
+        "['a'].exists(x, x == ['b'].all(y, y.matches(params.missing)))"
+      })
+  void whatWasFalseInTheReleasesStaysFalse(String condition) {
+    assertThat(Expressions.test(new Expression(condition), BINDINGS)).isFalse();
+  }
+
   @Test
   void aRunUnderOlderRulesStillFailsAtAFinalNewline() {
     Expression count = new Expression("int('71\\n')");

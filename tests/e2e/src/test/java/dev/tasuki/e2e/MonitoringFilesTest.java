@@ -53,7 +53,7 @@ final class MonitoringFilesTest {
     try {
       return TestingTasuki.tools().fetchPrometheus();
     } catch (RunbookException e) {
-      return Assumptions.abort(e.getMessage());
+      return Assumptions.abort(e.toString());
     }
   }
 

@@ -115,7 +115,7 @@ final class RealSenders implements AutoCloseable {
     try {
       programs = List.of(tools.fetchAlertmanager(), tools.fetchPrometheus().prometheus());
     } catch (RunbookException e) {
-      programs = Assumptions.abort(e.getMessage());
+      programs = Assumptions.abort(e.toString());
     }
     String address = "127.0.0.1:" + Ports.free();
     Path routes =

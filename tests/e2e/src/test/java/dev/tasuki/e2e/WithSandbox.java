@@ -45,7 +45,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
     @Override
     public Sandbox resolveParameter(ParameterContext parameter, ExtensionContext context) {
       return storeOfClass(context)
-          .getOrComputeIfAbsent(
+          .computeIfAbsent(
               Sandbox.class, _ -> start(context.getRequiredTestClass()), Sandbox.class);
     }
 

@@ -23,7 +23,7 @@ import org.xml.sax.SAXException;
 
 /**
  * Ends a build with each failed test and its log, the test classes that cost most, and the numbers
- * of tests. Maven's own Java runs this source file, so it uses nothing but Java 17.
+ * of tests. It runs as a source file, also after a failed compilation, so it uses only the JDK.
  */
 public final class BuildSummaryApplication {
   private static final int SLOWEST_CLASSES = 10;

@@ -8,6 +8,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -23,7 +24,7 @@ public final class Watchdog implements InvocationInterceptor {
 
   @Override
   public void interceptBeforeAllMethod(
-      Invocation<Void> invocation,
+      Invocation<@Nullable Void> invocation,
       ReflectiveInvocationContext<Method> call,
       ExtensionContext context)
       throws Throwable {
@@ -32,7 +33,7 @@ public final class Watchdog implements InvocationInterceptor {
 
   @Override
   public void interceptBeforeEachMethod(
-      Invocation<Void> invocation,
+      Invocation<@Nullable Void> invocation,
       ReflectiveInvocationContext<Method> call,
       ExtensionContext context)
       throws Throwable {
@@ -41,7 +42,7 @@ public final class Watchdog implements InvocationInterceptor {
 
   @Override
   public void interceptTestMethod(
-      Invocation<Void> invocation,
+      Invocation<@Nullable Void> invocation,
       ReflectiveInvocationContext<Method> call,
       ExtensionContext context)
       throws Throwable {
@@ -50,7 +51,7 @@ public final class Watchdog implements InvocationInterceptor {
 
   @Override
   public void interceptTestTemplateMethod(
-      Invocation<Void> invocation,
+      Invocation<@Nullable Void> invocation,
       ReflectiveInvocationContext<Method> call,
       ExtensionContext context)
       throws Throwable {
@@ -59,7 +60,7 @@ public final class Watchdog implements InvocationInterceptor {
 
   @Override
   public void interceptAfterEachMethod(
-      Invocation<Void> invocation,
+      Invocation<@Nullable Void> invocation,
       ReflectiveInvocationContext<Method> call,
       ExtensionContext context)
       throws Throwable {
@@ -68,7 +69,7 @@ public final class Watchdog implements InvocationInterceptor {
 
   @Override
   public void interceptAfterAllMethod(
-      Invocation<Void> invocation,
+      Invocation<@Nullable Void> invocation,
       ReflectiveInvocationContext<Method> call,
       ExtensionContext context)
       throws Throwable {
@@ -77,18 +78,20 @@ public final class Watchdog implements InvocationInterceptor {
 
   @Override
   public void interceptDynamicTest(
-      Invocation<Void> invocation, DynamicTestInvocationContext call, ExtensionContext context)
+      Invocation<@Nullable Void> invocation,
+      DynamicTestInvocationContext call,
+      ExtensionContext context)
       throws Throwable {
     watch(invocation, context);
   }
 
-  private static void watch(Invocation<Void> invocation, ExtensionContext context)
+  private static void watch(Invocation<@Nullable Void> invocation, ExtensionContext context)
       throws Throwable {
     watch(invocation, context.getConfigurationParameter(LIMIT, Duration::parse).orElseThrow());
   }
 
   /** In a thread of its own, a test fails at the limit even if it ignores the interrupt. */
-  static void watch(Invocation<Void> invocation, Duration limit) throws Throwable {
+  static void watch(Invocation<@Nullable Void> invocation, Duration limit) throws Throwable {
     FutureTask<Optional<Throwable>> outcome = new FutureTask<>(() -> failureOf(invocation));
     Thread test = Thread.ofPlatform().name("test").daemon().start(outcome);
     Optional<Throwable> failure;
@@ -108,7 +111,7 @@ public final class Watchdog implements InvocationInterceptor {
     }
   }
 
-  private static Optional<Throwable> failureOf(Invocation<Void> invocation) {
+  private static Optional<Throwable> failureOf(Invocation<@Nullable Void> invocation) {
     try {
       invocation.proceed();
       return Optional.empty();

@@ -9,8 +9,13 @@ public final class YamlSettings {
 
   private YamlSettings() {}
 
-  /** The parser fails if an emoji straddles the end of its buffer, so the buffer holds all text. */
+  /**
+   * The parser fails if an emoji straddles the end of its buffer, so the buffer holds all text. A
+   * placeholder such as {@code {{ name }}} is a key that is a mapping, and is left to the caller.
+   */
   public static LoadSettingsBuilder forLength(long characters) {
-    return LoadSettings.builder().setBufferSize(Math.clamp(characters + 1, 1024, LARGEST_BUFFER));
+    return LoadSettings.builder()
+        .setAllowNonScalarKeys(true)
+        .setBufferSize(Math.clamp(characters + 1, 1024, LARGEST_BUFFER));
   }
 }

@@ -2,6 +2,7 @@ package dev.tasuki.values.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.snakeyaml.engine.v2.api.Load;
@@ -14,5 +15,14 @@ final class YamlSettingsTest {
 
     assertThat(new Load(YamlSettings.forLength(text.length()).build()).loadFromString(text))
         .isEqualTo(text);
+  }
+
+  @Test
+  void aPlaceholderDoesNotMakeTheOtherEntriesUnreadable() {
+    String text = "name: shop\nimage: {{ image }}\n";
+
+    Object read = new Load(YamlSettings.forLength(text.length()).build()).loadFromString(text);
+
+    assertThat(read).extracting("name").isEqualTo("shop");
   }
 }

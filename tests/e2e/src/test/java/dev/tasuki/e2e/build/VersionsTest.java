@@ -29,7 +29,7 @@ final class VersionsTest {
 
   /** Libraries that share the group of a named one, and have version numbers of their own. */
   private static final Set<String> RELEASED_APART =
-      Set.of("angus-activation", "content-type", "lang-tag");
+      Set.of("angus-activation", "content-type", "failureaccess", "lang-tag", "listenablefuture");
 
   @Test
   void everyJarOfAGroupThatThePomNamesHasItsVersion() throws Exception {

@@ -20,7 +20,7 @@ public final class OtherPrograms {
       if ("true".equals(System.getenv("CI"))) {
         throw e;
       }
-      return Assumptions.abort(e.getMessage());
+      return Assumptions.abort(e.toString());
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.tasuki.e2e.night;
 
 import static dev.tasuki.e2e.night.ServerInternals.call;
 import static dev.tasuki.e2e.night.ServerInternals.field;
+import static java.util.Objects.requireNonNull;
 
 import io.temporal.api.command.v1.Command;
 import io.temporal.api.workflowservice.v1.RespondWorkflowTaskCompletedRequest;
@@ -28,7 +29,7 @@ record FiredTimers(TestWorkflowService service) {
       return;
     }
     Object token = ServerInternals.taskToken(done.getTaskToken());
-    Object run = call(service, "getMutableState", field(token, "executionId"));
+    Object run = requireNonNull(call(service, "getMutableState", field(token, "executionId")));
     Runnable checked =
         () -> {
           boolean current =

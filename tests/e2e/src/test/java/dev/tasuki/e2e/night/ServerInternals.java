@@ -1,6 +1,9 @@
 package dev.tasuki.e2e.night;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** What Temporal's test server keeps private. A new version that renames it fails here. */
@@ -9,14 +12,15 @@ final class ServerInternals {
 
   static Object field(Object owner, String name) {
     try {
-      return ReflectionSupport.tryToReadFieldValue(owner.getClass().getDeclaredField(name), owner)
-          .getOrThrow(IllegalStateException::new);
+      return requireNonNull(
+          ReflectionSupport.tryToReadFieldValue(owner.getClass().getDeclaredField(name), owner)
+              .getOrThrow(IllegalStateException::new));
     } catch (NoSuchFieldException e) {
       throw new LinkageError("the test server has no field " + name, e);
     }
   }
 
-  static Object call(Object owner, String method, Object argument) {
+  static @Nullable Object call(Object owner, String method, Object argument) {
     return ReflectionSupport.invokeMethod(
         ReflectionSupport.findMethod(owner.getClass(), method, argument.getClass()).orElseThrow(),
         owner,
@@ -27,9 +31,10 @@ final class ServerInternals {
     Class<?> type =
         ReflectionSupport.tryToLoadClass("io.temporal.internal.testservice.WorkflowTaskToken")
             .getOrThrow(IllegalStateException::new);
-    return ReflectionSupport.invokeMethod(
-        ReflectionSupport.findMethod(type, "fromBytes", ByteString.class).orElseThrow(),
-        null,
-        bytes);
+    return requireNonNull(
+        ReflectionSupport.invokeMethod(
+            ReflectionSupport.findMethod(type, "fromBytes", ByteString.class).orElseThrow(),
+            null,
+            bytes));
   }
 }

@@ -1,6 +1,7 @@
 package dev.tasuki.e2e.upgrade;
 
 import static dev.tasuki.e2e.upgrade.ProductClasses.named;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JavaType;
@@ -95,7 +96,8 @@ final class StoredFilesTest {
     Object file = RecordSamples.create(type, path, Locale.ENGLISH);
     ReflectionSupport.invokeMethod(
         ReflectionSupport.findMethod(type, "write", Snapshot.class).orElseThrow(), file, snapshot);
-    return ReflectionSupport.invokeMethod(
-        ReflectionSupport.findMethod(type, "read").orElseThrow(), file);
+    return requireNonNull(
+        ReflectionSupport.invokeMethod(
+            ReflectionSupport.findMethod(type, "read").orElseThrow(), file));
   }
 }

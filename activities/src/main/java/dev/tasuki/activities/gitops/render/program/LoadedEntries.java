@@ -2,6 +2,7 @@ package dev.tasuki.activities.gitops.render.program;
 
 import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.yaml.YamlSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.Reader;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -87,7 +87,7 @@ final class LoadedEntries {
     String lines = yaml.replaceAll("[\\x{85}\\x{2028}\\x{2029}]", "\n");
     try {
       for (Node document :
-          new Compose(LoadSettings.builder().build()).composeAllFromString(lines)) {
+          new Compose(YamlSettings.forLength(lines.length()).build()).composeAllFromString(lines)) {
         entries.read("<<", document);
       }
     } catch (YamlEngineException | StackOverflowError mayQuoteASecret) {
