@@ -120,7 +120,10 @@ enum SqlEngine {
           case ENCRYPT -> "trust";
           case NONE -> "disable";
         });
-    // Without them the driver would begin to log in before it refuses an unknown certificate.
+    // A procedure may return no rows at all.
+    settings.setProperty("permitNoResults", "true");
+    // Without these, the driver would begin to log in before it refuses an unknown certificate.
+    settings.setProperty("deferCertificateValidation", "false");
     settings.setProperty("serverSslCert", Authorities.pem(allowed.certificateAuthority()));
     return settings;
   }

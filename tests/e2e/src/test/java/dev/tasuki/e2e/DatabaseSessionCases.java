@@ -307,7 +307,8 @@ abstract class DatabaseSessionCases {
 
   Connection session(String... statements) throws SQLException {
     Connection connection =
-        DriverManager.getConnection(url + database.database(), client, LocalPostgres.PASSWORD);
+        DriverManager.getConnection(
+            url + database.database() + "?sslMode=disable", client, LocalPostgres.PASSWORD);
     opened.add(connection);
     execute(connection, statements);
     return connection;

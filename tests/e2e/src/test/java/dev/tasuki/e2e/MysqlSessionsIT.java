@@ -56,7 +56,9 @@ final class MysqlSessionsIT extends DatabaseSessionCases {
     // The init file runs without a user, and so cannot grant a role.
     try (Connection connection =
             DriverManager.getConnection(
-                "jdbc:mariadb://127.0.0.1:" + server.port, "probe", LocalPostgres.PASSWORD);
+                "jdbc:mariadb://127.0.0.1:" + server.port + "/?sslMode=disable",
+                "probe",
+                LocalPostgres.PASSWORD);
         Statement statement = connection.createStatement()) {
       statement.execute("create role ender");
       statement.execute("grant connection admin on *.* to ender");
