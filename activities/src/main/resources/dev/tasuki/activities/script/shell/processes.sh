@@ -88,6 +88,8 @@ is_member() {
   if [ "$_session" = "${_leader%-*}" ] || [ "$_group" = "${_leader%-*}" ]; then return 0; fi
   [ -e "$_dir/session.$_session" ] || return 1
   case $_known in *" $_group "*) return 0 ;; esac
+  # What is older than the script cannot descend from it, and need not cost three processes.
+  [ "$_born" -ge "${_leader#*-}" ] || return 1
   (descends) || mentions "$_entry/environ" "/$_folder/outputs" || return 1
   _known="$_known$_group "
 }
