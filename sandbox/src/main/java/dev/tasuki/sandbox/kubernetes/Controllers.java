@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What happens by itself in a cluster, from the live state each time: terminating pods end,
@@ -105,7 +106,7 @@ final class Controllers {
   }
 
   private ObjectNode status(Resource kind, ObjectNode set) {
-    List<ObjectNode> pods = pods(set).stream().filter(pod -> !Fields.terminating(pod)).toList();
+    List<ObjectNode> pods = pods(set).filter(pod -> !Fields.terminating(pod)).toList();
     int ready = (int) pods.stream().filter(pod -> Fields.condition(pod, "Ready")).count();
     ObjectNode status = Json.mapper().createObjectNode();
     status.set("observedGeneration", set.at("/metadata/generation"));
@@ -124,10 +125,11 @@ final class Controllers {
   }
 
   private void end() {
-    for (ObjectNode pod : store.all(Resource.PODS)) {
+    Set<String> nodes = store.view(Resource.NODES).map(Fields::name).collect(Collectors.toSet());
+    for (ObjectNode pod : store.view(Resource.PODS).toList()) {
       boolean over = Fields.terminating(pod) && isDue(pod);
       String node = pod.at("/spec/nodeName").asText("");
-      boolean orphaned = !node.isEmpty() && store.find(Resource.NODES, node).isEmpty();
+      boolean orphaned = !node.isEmpty() && !nodes.contains(node);
       if (over || orphaned) {
         due.remove(Fields.uid(pod));
         store.remove(Resource.PODS, Fields.key(pod, Resource.PODS));
@@ -138,9 +140,7 @@ final class Controllers {
   private void replace() {
     for (ObjectNode set : store.all(Resource.REPLICA_SETS)) {
       long active =
-          pods(set).stream()
-              .filter(pod -> !Fields.terminating(pod) && !Fields.finished(pod))
-              .count();
+          pods(set).filter(pod -> !Fields.terminating(pod) && !Fields.finished(pod)).count();
       for (long i = active; i < set.at("/spec/replicas").asInt(); i++) {
         make(set, Fields.name(set) + "-" + suffix(), "");
       }
@@ -158,18 +158,16 @@ final class Controllers {
   private void daemons() {
     for (ObjectNode set : store.all(Resource.DAEMON_SETS)) {
       Set<String> served =
-          pods(set).stream()
-              .map(pod -> pod.at("/spec/nodeName").asText())
-              .collect(Collectors.toSet());
+          pods(set).map(pod -> pod.at("/spec/nodeName").asText()).collect(Collectors.toSet());
       for (ObjectNode node : store.all(Resource.NODES, it -> !served.contains(Fields.name(it)))) {
         make(set, Fields.name(set) + "-" + suffix(), Fields.name(node));
       }
     }
   }
 
-  private List<ObjectNode> pods(ObjectNode owner) {
+  private Stream<ObjectNode> pods(ObjectNode owner) {
     String uid = Fields.uid(owner);
-    return store.all(Resource.PODS, pod -> Fields.ownedBy(pod, uid));
+    return store.view(Resource.PODS).filter(pod -> Fields.ownedBy(pod, uid));
   }
 
   private void make(ObjectNode owner, String name, String node) {
@@ -202,11 +200,13 @@ final class Controllers {
 
   private Optional<String> emptiestNode() {
     Map<String, Long> pods =
-        store.all(Resource.PODS).stream()
+        store
+            .view(Resource.PODS)
             .collect(
                 Collectors.groupingBy(
                     pod -> pod.at("/spec/nodeName").asText(), Collectors.counting()));
-    return store.all(Resource.NODES).stream()
+    return store
+        .view(Resource.NODES)
         .filter(node -> Fields.condition(node, "Ready"))
         .filter(node -> !node.at("/spec/unschedulable").asBoolean(false))
         .map(Fields::name)

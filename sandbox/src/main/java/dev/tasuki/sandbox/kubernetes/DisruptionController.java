@@ -33,12 +33,13 @@ final class DisruptionController {
 
   private void status(ObjectNode budget) {
     List<ObjectNode> pods =
-        store.all(
-            Resource.PODS,
-            pod ->
+        store
+            .view(Resource.PODS)
+            .filter(pod ->
                 Fields.namespace(pod).equals(Fields.namespace(budget))
                     && Selectors.matches(budget.at("/spec/selector"), pod)
-                    && !Fields.finished(pod));
+                    && !Fields.finished(pod))
+            .toList();
     int healthy =
         (int)
             pods.stream()
@@ -62,7 +63,7 @@ final class DisruptionController {
   private int expected(List<ObjectNode> pods) {
     int replicas =
         List.of(Resource.REPLICA_SETS, Resource.STATEFUL_SETS).stream()
-            .flatMap(resource -> store.all(resource).stream())
+            .flatMap(store::view)
             .filter(owner -> pods.stream().anyMatch(pod -> Fields.ownedBy(pod, Fields.uid(owner))))
             .mapToInt(owner -> owner.at("/spec/replicas").asInt())
             .sum();

@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The objects, by resource and key. Not thread-safe: callers hold the fake's lock, and whoever
@@ -45,6 +46,11 @@ final class ObjectStore {
   /** Copies of those that meet a condition, which must not change them. */
   List<ObjectNode> all(Resource resource, Predicate<ObjectNode> wanted) {
     return of(resource).values().stream().filter(wanted).map(ObjectNode::deepCopy).toList();
+  }
+
+  /** The stored objects themselves, which the caller must not change. */
+  Stream<ObjectNode> view(Resource resource) {
+    return of(resource).values().stream();
   }
 
   /** Stores a new object and gives it UID, version and time of creation. */
