@@ -12,6 +12,7 @@ import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.kubernetes.FakeKubernetes;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,15 +47,16 @@ final class RecordReleasesIT {
   void aReleaseLeavesRunsAnIncidentAFreezeAndAJournal(
       int format, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
     ReleasedBuild release = ReleasedBuild.fetch(format);
-    Path stored = folder.resolve("team");
+    Path stored = Files.createDirectory(folder.resolve("team"));
     ShiftedClock clock = ShiftedClock.after(BEGINNING);
     boolean hasSdk = ReleasedBuild.formatsWithSdkAndLocalRuns().contains(format);
     SandboxOptions options = SandboxOptions.quiet(ReleasedBuild.HOME, folder.resolve("sandbox"));
-    try (Sandbox sandbox = Sandbox.prepare(options.withNodes(ReleaseRecording.NODES));
+    try (ChildProcess temporal =
+            clock.startTemporal(options, stored.resolve(ReleaseRecording.DATABASE));
+        Sandbox sandbox =
+            ShiftedClock.sandboxOn(temporal, options.withNodes(ReleaseRecording.NODES));
         FlagService flags = new FlagService(List.of());
-        TeamServers team = new TeamServers(stored, sandbox, clock.environment());
-        ChildProcess temporal =
-            clock.replaceTemporal(sandbox, stored.resolve(ReleaseRecording.DATABASE))) {
+        TeamServers team = new TeamServers(stored, sandbox, clock.environment())) {
       TeamRequests hanako = new TeamRequests(sandbox);
       var _ = team.runbooks();
       team.makeKeys(release);

@@ -6,6 +6,8 @@ import dev.tasuki.harness.TestTools;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.processes.TemporalServer;
 import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.SandboxHost;
+import dev.tasuki.sandbox.SandboxOptions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -16,6 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
@@ -53,17 +56,29 @@ record ShiftedClock(long seconds) {
         "NO_FAKE_STAT", "1");
   }
 
-  /** Replaces the sandbox's Temporal with one on this clock and this database. */
-  ChildProcess replaceTemporal(Sandbox sandbox, Path database) throws IOException {
-    sandbox.killTemporal();
+  /** Starts a Temporal on this clock and this database, for a sandbox with these options. */
+  ChildProcess startTemporal(SandboxOptions options, Path database) throws IOException {
+    Path folder = Files.createTempDirectory(options.folder().getParent(), "temporal");
     return TemporalServer.start(
         new TemporalServer.Options(
-            temporalIn(sandbox.folder()),
+            temporalIn(folder),
             database,
-            sandbox.folder().resolve("shifted-temporal.log"),
-            sandbox.ports().temporal(),
-            sandbox.ports().temporalHttp(),
+            folder.resolve("temporal.log"),
+            options.ports().temporal(),
+            options.ports().temporalHttp(),
             0));
+  }
+
+  /** Prepares a sandbox that uses the result of {@link #startTemporal}, and has its own moto. */
+  static Sandbox sandboxOn(ChildProcess temporal, SandboxOptions options) {
+    return Sandbox.prepare(
+        options,
+        new SandboxHost() {
+          @Override
+          public Optional<ChildProcess> temporal() {
+            return Optional.of(temporal);
+          }
+        });
   }
 
   /** Puts a Temporal on this clock into the folder. */

@@ -45,11 +45,12 @@ final class StoredStateIT {
     ShiftedClock clock = ShiftedClock.after(recording.stoppedAt());
     // Not the shared moto: only a new one gives the instances the ids of the recording.
     SandboxOptions options = SandboxOptions.quiet(ReleasedBuild.HOME, folder.resolve("sandbox"));
-    try (Sandbox sandbox = Sandbox.prepare(options.withNodes(ReleaseRecording.NODES));
+    try (ChildProcess temporal =
+            clock.startTemporal(options, stored.resolve(ReleaseRecording.DATABASE));
+        Sandbox sandbox =
+            ShiftedClock.sandboxOn(temporal, options.withNodes(ReleaseRecording.NODES));
         FlagService flags = new FlagService(recording.flags());
-        TeamServers team = new TeamServers(stored, sandbox, clock.environment());
-        ChildProcess _ =
-            clock.replaceTemporal(sandbox, stored.resolve(ReleaseRecording.DATABASE))) {
+        TeamServers team = new TeamServers(stored, sandbox, clock.environment())) {
       TeamRequests hanako = new TeamRequests(sandbox);
       restoreCluster(sandbox, recording);
       Recovery frozen = recording.frozen().in(sandbox);
