@@ -315,10 +315,17 @@ final class ArchitectureTest {
         .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream());
   }
 
+  /** The product's calls, by the class and name of what they call. */
+  private static final Map<String, List<JavaCodeUnitAccess<?>>> CALLS =
+      callsOfTheProduct()
+          .collect(
+              Collectors.groupingBy(one -> one.getTargetOwner().getName() + "." + one.getName()));
+
   private static Set<String> callersOf(String call) {
     Predicate<String> wanted = Pattern.compile(call).asMatchPredicate();
-    return callsOfTheProduct()
-        .filter(one -> wanted.test(one.getTargetOwner().getName() + "." + one.getName()))
+    return CALLS.entrySet().stream()
+        .filter(called -> wanted.test(called.getKey()))
+        .flatMap(called -> called.getValue().stream())
         .map(one -> one.getOriginOwner().getName().replaceAll(".*[.]|[$].*", ""))
         .collect(Collectors.toSet());
   }
