@@ -767,6 +767,25 @@
   </build>
 
   <profiles>
+    <!-- For a module that has only tests. The compiler warns unless target/classes exists, and this creates it empty. -->
+    <profile>
+      <id>without-main-code</id>
+      <activation>
+        <file>
+          <missing>${basedir}/src/main</missing>
+        </file>
+      </activation>
+      <build>
+        <resources>
+          <resource>
+            <directory>src</directory>
+            <excludes>
+              <exclude>**</exclude>
+            </excludes>
+          </resource>
+        </resources>
+      </build>
+    </profile>
     <!-- Adds the second tier: the integration tests that "mvn verify" leaves out. -->
     <profile>
       <id>integration</id>
