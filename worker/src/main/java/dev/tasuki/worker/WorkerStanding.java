@@ -39,11 +39,11 @@ final class WorkerStanding {
     this.watch =
         new StandingWatch(
             new TemporalStanding(client, configuration.worker().restoredAt()),
+            new StandingJudge(new ConfiguredStanding(configuration), verifier),
             journal,
             InstantSource.system());
     this.check =
         new StandingCheck(
-            new StandingJudge(new ConfiguredStanding(configuration), verifier),
             watch,
             new TemporalHistories(client),
             new GatePolicies(configuration)::of,

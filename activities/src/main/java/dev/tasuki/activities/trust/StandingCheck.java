@@ -53,12 +53,11 @@ public final class StandingCheck {
   private record Seen(Instant at, StandingApproval approval, List<Person> grantors) {}
 
   public StandingCheck(
-      StandingJudge judge,
       StandingWatch watch,
       RunHistories histories,
       Function<GateRequest, GatePolicy> policy,
       String taskQueue) {
-    this.judge = judge;
+    this.judge = watch.judge();
     this.watch = watch;
     this.starts = new SignedStarts(judge.verifier(), histories, taskQueue);
     this.policy = policy;

@@ -80,13 +80,17 @@ final class StandingCheckTest {
               Forgery.NOW.plus(Duration.ofDays(1))),
           Forgery.REQUESTER,
           "nightly",
-          Forgery.NOW);
+          Forgery.NOW,
+          Optional.empty());
   private final KeptIds journal = new KeptIds();
   private Instant now = Forgery.NOW;
   private final StandingCheck check =
       new StandingCheck(
-          new StandingJudge(installation, Forgery.KEYS.verifier()),
-          new StandingWatch(installation, journal, () -> now),
+          new StandingWatch(
+              installation,
+              new StandingJudge(installation, Forgery.KEYS.verifier()),
+              journal,
+              () -> now),
           run,
           _ -> installation.oneOfSre,
           Forgery.QUEUE);
@@ -113,11 +117,103 @@ final class StandingCheckTest {
   }
 
   private Signed<GrantRecord> decision(Person person, boolean granted, SigningKeys keys) {
+    return decision(request, person, granted, keys);
+  }
+
+  private Signed<GrantRecord> decision(
+      StandingRecord request, Person person, boolean granted, SigningKeys keys) {
     return keys.signer()
         .sign(new GrantRecord(request.id(), request.digest(), 1, granted, person, "checked", now));
   }
 
+  private void decide(StandingRecord about, Person person, boolean granted) {
+    installation.apply(new StandingEvent.Decided(decision(about, person, granted, Forgery.KEYS)));
+  }
+
+  /** A later request in the same place. It covers other alerts, or the same starts. */
+  private StandingRecord later(String id, ValueBound alerts, Optional<String> line) {
+    StandingTerms old = request.terms();
+    StandingTerms terms =
+        new StandingTerms(
+            old.runbook(),
+            old.definition(),
+            old.target(),
+            old.startedBy(),
+            alerts,
+            old.parameters(),
+            old.inputs(),
+            old.bindings(),
+            old.risk(),
+            old.gates(),
+            old.losses(),
+            1,
+            1,
+            old.until());
+    StandingRecord later = new StandingRecord(id, terms, Forgery.REQUESTER, "again", now, line);
+    installation.apply(new StandingEvent.Requested(Forgery.KEYS.signer().sign(later)));
+    return later;
+  }
+
+  private List<String> open() {
+    var _ = claim(true);
+    return installation.board.approvals().stream()
+        .filter(it -> it.whyOver(now).isEmpty())
+        .map(StandingApproval::id)
+        .toList();
+  }
+
+  @Test
+  void theGrantOfARenewalEndsItsPredecessorForGood() {
+    StandingProof proof = claim(false).proof().orElseThrow();
+    StandingRecord renewal = later("sa-2", ValueBound.parse("Other"), Optional.of("sa-1"));
+    decide(renewal, Forgery.REQUESTER, true);
+    assertThat(change(proof)).as("until an approver has granted the renewal").isNotEmpty();
+    StandingBoard beforeTheGrant = installation.board;
+
+    decide(renewal, Forgery.HANAKO, true);
+    now = now.plusSeconds(2);
+    assertThatThrownBy(() -> change(proof)).hasMessageContaining("its renewal sa-2 was granted");
+
+    installation.apply(new StandingEvent.Suspended("sa-2", 1, Text.literal("a run failed")));
+    assertThat(open()).containsExactly("sa-2");
+    decide(renewal, Forgery.TARO, false);
+    assertThat(open()).isEmpty();
+    installation.board = beforeTheGrant;
+    assertThat(open()).as("after Temporal has lost the grant").containsExactly("sa-2");
+  }
+
+  @Test
+  void aRenewalEndsItsWholeLineAndWhatCoversTheSameStarts() {
+    // As 0.6.0 has stored them, these name no predecessor.
+    decide(later("sa-2", ValueBound.parse("A,B"), Optional.empty()), Forgery.HANAKO, true);
+    decide(later("sa-3", ValueBound.parse("C"), Optional.empty()), Forgery.HANAKO, true);
+    assertThat(open()).containsExactly("sa-2", "sa-3");
+
+    var _ = later("sa-4", ValueBound.parse("D"), Optional.of("sa-2"));
+    decide(later("sa-5", ValueBound.parse("E"), Optional.of("sa-2")), Forgery.HANAKO, true);
+    assertThat(open()).containsExactly("sa-3", "sa-5");
+
+    StandingRecord revoked = later("sa-6", ValueBound.parse("C,F"), Optional.empty());
+    decide(revoked, Forgery.HANAKO, true);
+    decide(revoked, Forgery.TARO, false);
+    assertThat(open()).containsExactly("sa-5");
+  }
+
+  @Test
+  void aCauseThatIsNotConfirmedMakesTheRunAsk() {
+    Text doubt = Text.of("standing.outside.unconfirmed", "Deployment/api");
+
+    StandingClaim.Verdict verdict = claim(false, Optional.of(doubt));
+
+    assertThat(verdict.proof()).isEmpty();
+    assertThat(verdict.why().getFirst().english()).contains(doubt.english());
+  }
+
   private StandingClaim.Verdict claim(boolean attended) {
+    return claim(attended, Optional.empty());
+  }
+
+  private StandingClaim.Verdict claim(boolean attended, Optional<Text> doubt) {
     return check.claim(
         new StandingClaim(
             run.call(Optional.empty()).run(),
@@ -125,7 +221,7 @@ final class StandingCheckTest {
             run.question().digest(),
             List.of(),
             attended,
-            Optional.empty()));
+            doubt));
   }
 
   private ActionCall call(StandingProof proof) {

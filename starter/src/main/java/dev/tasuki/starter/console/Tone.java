@@ -91,7 +91,7 @@ public enum Tone {
       case ACTIVE -> GOOD;
       case WAITING -> WAITING;
       case SUSPENDED, LAPSED, OUTDATED -> HELD;
-      case EXPIRED, REVOKED -> SKIPPED;
+      case EXPIRED, REVOKED, REPLACED -> SKIPPED;
     };
   }
 

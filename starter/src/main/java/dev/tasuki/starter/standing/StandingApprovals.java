@@ -49,7 +49,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Requests, grants, revokes and lists standing approvals, for every front end. Workers verify each
@@ -96,7 +95,10 @@ public final class StandingApprovals implements StandingService {
     this.judge = new StandingJudge(settings, configuration.keys().verifier());
     this.watch =
         new StandingWatch(
-            new TemporalStanding(client, configuration.worker().restoredAt()), journal, clock);
+            new TemporalStanding(client, configuration.worker().restoredAt()),
+            judge,
+            journal,
+            clock);
   }
 
   @Override
@@ -163,7 +165,12 @@ public final class StandingApprovals implements StandingService {
           TermsBuilder builder = builder(person, request);
           StandingRecord record =
               new StandingRecord(
-                  id, builder.build(now), person, requiredReason(request.reason()), now);
+                  id,
+                  builder.build(now),
+                  person,
+                  requiredReason(request.reason()),
+                  now,
+                  lineOf(person, request.from().strip()));
           StandingTerms terms = record.terms();
           TermsBuilder.checkKnown(
               request.integration().stream().toList(),
@@ -182,12 +189,22 @@ public final class StandingApprovals implements StandingService {
         });
   }
 
+  private Optional<String> lineOf(Person person, String from) {
+    return namesApproval(from)
+        ? Optional.of(find(person, from).request().body().line())
+        : Optional.empty();
+  }
+
+  private boolean namesApproval(String from) {
+    return from.startsWith("sa-") && runbooks.find(from).isEmpty();
+  }
+
   private TermsBuilder builder(Person person, StandingRequest request) {
     String from = request.from().strip();
     if (runbooks.find(from).isPresent()) {
       return builder(person, request, from, Optional.empty(), TermsBuilder.Defaults.NONE);
     }
-    if (from.startsWith("sa-")) {
+    if (namesApproval(from)) {
       StandingTerms earlier = find(person, from).terms();
       return builder(
           person,
@@ -237,6 +254,12 @@ public final class StandingApprovals implements StandingService {
 
   @Override
   public StandingView grant(Person person, String id, GrantRequest request) {
+    var _ = sendGrant(person, id, request);
+    // Every reading ends what a granted renewal replaces, so that happens before the answer.
+    return show(person, id);
+  }
+
+  private StandingView sendGrant(Person person, String id, GrantRequest request) {
     return send(
         person,
         id,
@@ -401,25 +424,35 @@ public final class StandingApprovals implements StandingService {
     if (approval.whyOver(now()).isPresent()) {
       return Optional.empty();
     }
-    return Streams.findLast(
-            board.approvals().stream()
-                .takeWhile(it -> !it.id().equals(approval.id()))
-                .filter(it -> place(it.terms()).equals(place(approval.terms())))
-                .filter(it -> it.timesUsed() > 0 || hadQuorum(it, approval.terms())))
+    String line = approval.request().body().line();
+    List<StandingApproval> granted =
+        board.before(approval).reversed().stream().filter(judge::wasGranted).toList();
+    return granted.stream()
+        .filter(it -> it.request().body().line().equals(line))
+        .findFirst()
+        .or(() -> granted.stream().findFirst())
         .map(earlier ->
             StandingView.Section.of(
-                Text.of("standing.section.renews", earlier.id()),
+                approval.request().body().renews(earlier.request().body())
+                    ? Text.of("standing.section.renews", earlier.id())
+                    : Text.of("standing.section.differs", earlier.id()),
                 new TermsDifferences(text(earlier), text).lines()));
   }
 
-  /** What a renewal shares with the standing approval that it renews. */
-  static List<String> place(StandingTerms terms) {
-    return List.of(terms.runbook(), terms.target(), terms.startedBy());
-  }
-
-  private boolean hadQuorum(StandingApproval earlier, StandingTerms today) {
-    List<Person> signed = earlier.grants().stream().map(it -> it.body().person()).toList();
-    return judge.policies(today).stream().anyMatch(it -> Quorum.reached(it, signed));
+  /** What its grant does to the others in its place. */
+  private Optional<StandingView.Section> neighbours(
+      StandingApproval approval, StandingBoard board) {
+    StandingRecord request = approval.request().body();
+    List<Text> lines =
+        board.before(approval).stream()
+            .filter(it -> it.whyOver(now()).isEmpty())
+            .map(it ->
+                request.renews(it.request().body())
+                    ? Text.of("standing.line.replaces", it.id())
+                    : Text.of("standing.line.beside", it.id()))
+            .toList();
+    return Optional.of(StandingView.Section.of(Text.of("standing.section.others"), lines))
+        .filter(_ -> !lines.isEmpty());
   }
 
   private StandingView view(Person person, StandingApproval approval, StandingBoard board) {
@@ -450,8 +483,9 @@ public final class StandingApprovals implements StandingService {
         request.person().name(),
         request.reason(),
         terms.until(),
-        Stream.concat(
+        Streams.concat(
                 differences(approval, status.state(), text, board).stream(),
+                neighbours(approval, board).filter(_ -> status.state().awaitsGrants()).stream(),
                 text.sections().stream())
             .toList(),
         text.scripts(),

@@ -75,7 +75,7 @@ public final class StandingForecasts {
     List<String> place = List.of(runbook, start.target().name(), start.requester().name());
     List<StandingApproval> own =
         board.get().get().approvals().reversed().stream()
-            .filter(it -> StandingApprovals.place(it.terms()).equals(place))
+            .filter(it -> it.terms().place().equals(place))
             .toList();
     for (StandingApproval approval : own) {
       StandingTerms terms = approval.terms();
@@ -142,12 +142,10 @@ public final class StandingForecasts {
         StandingJudge.State state = approvals.status(approval).state();
         String subject = Target.after(terms.runbook(), terms.target());
         if (state == StandingJudge.State.ACTIVE) {
-          lines.put(
-              StandingApprovals.place(terms),
-              Text.of("standing.reload.in-force", approval.id(), subject));
+          lines.put(terms.place(), Text.of("standing.reload.in-force", approval.id(), subject));
         } else if (state == StandingJudge.State.OUTDATED) {
           lines.putIfAbsent(
-              StandingApprovals.place(terms),
+              terms.place(),
               Text.of("standing.reload.outdated", approval.id(), subject, advice(approval)));
         }
       }

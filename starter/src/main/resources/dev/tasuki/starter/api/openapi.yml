@@ -1863,7 +1863,7 @@ components:
         id: { type: string }
         runbook: { type: string }
         target: { type: string }
-        state: { type: string, enum: [waiting, suspended, lapsed, active, outdated, expired, revoked] }
+        state: { type: string, enum: [waiting, suspended, lapsed, active, outdated, expired, revoked, replaced] }
         says: { type: string }
         saysText: { $ref: "#/components/schemas/Text" }
         requester: { type: string }

@@ -36,6 +36,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -270,7 +271,12 @@ final class ForgeryIT {
             Instant.now().plus(Duration.ofDays(1)));
     StandingRecord request =
         new StandingRecord(
-            "sa-forged", terms, new Person("taro", List.of()), "mine", Instant.now());
+            "sa-forged",
+            terms,
+            new Person("taro", List.of()),
+            "mine",
+            Instant.now(),
+            Optional.empty());
     StandingEvent asked = new StandingEvent.Requested(mine.sign(request));
     StandingEvent granted =
         new StandingEvent.Decided(

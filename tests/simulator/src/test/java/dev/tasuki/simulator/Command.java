@@ -30,6 +30,7 @@ enum Command implements Deviation {
   FREEZE,
   SKIP_WAITING_ITEM,
   GRANT_STANDING,
+  RENEW_STANDING,
   REVOKE_STANDING,
   TAKE_LOCK,
   /** It comes when every run of the story has ended. */

@@ -13,9 +13,7 @@ record Interruptions(Scene scene, String run, int degree) {
           .toList();
 
   static final List<Deviation> WITHOUT_STANDING =
-      ALL.stream()
-          .filter(it -> it != Command.GRANT_STANDING && it != Command.REVOKE_STANDING)
-          .toList();
+      ALL.stream().filter(it -> !it.word().endsWith("-standing")).toList();
 
   void cause(Deviation what, String point) {
     boolean happened =
@@ -69,6 +67,7 @@ record Interruptions(Scene scene, String run, int degree) {
       }
       case SKIP_WAITING_ITEM -> scene.responders.skipWaitingItem(run, degree);
       case GRANT_STANDING -> scene.standing.filter(it -> it.grant(run, degree)).isPresent();
+      case RENEW_STANDING -> scene.standing.filter(it -> it.renew(run)).isPresent();
       case REVOKE_STANDING -> scene.standing.filter(it -> it.revoke(run)).isPresent();
       case TAKE_LOCK -> scene.responders.takeLock(run);
       default -> scene.responders.abort(run, command == Command.ABORT_AND_UNDO);

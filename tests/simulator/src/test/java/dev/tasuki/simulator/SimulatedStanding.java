@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.configuration.policy.StandingRule;
 import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.protocol.approval.GateRequest;
 import dev.tasuki.protocol.journal.SignedEntries;
 import dev.tasuki.protocol.standing.StandingJudge;
@@ -36,11 +37,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The real board and checks of standing approvals, in Temporal's simulated storage. Each runbook
- * gets one approval. What people have granted is kept apart, where no loss of history erases it.
+ * gets one approval, which can be renewed. What people have granted is kept apart, where no loss of
+ * history erases it.
  */
 final class SimulatedStanding implements StandingRegistry, StandingSettings {
   static final Person SCHEDULE = new Person("schedule:nightly", List.of());
@@ -56,7 +59,10 @@ final class SimulatedStanding implements StandingRegistry, StandingSettings {
   private final boolean usedUp;
   private final Instant until;
 
-  /** By the runbook: until when the grant of each approver counts. */
+  /** The id of the latest renewal, by the runbook. The first approval has the runbook's id. */
+  private final Map<String, String> renewals = new HashMap<>();
+
+  /** By the approval: until when the grant of each approver counts. */
   private final Map<String, Map<String, Instant>> grants = new HashMap<>();
 
   private final Set<String> revoked = new HashSet<>();
@@ -93,10 +99,7 @@ final class SimulatedStanding implements StandingRegistry, StandingSettings {
             mostObjects,
             1,
             until);
-    apply(
-        new StandingEvent.Requested(
-            Scene.sign(
-                new StandingRecord(id, terms, Responders.REQUESTER, "nightly", scene.now()))));
+    request(id, terms, Optional.empty());
     grant(id, 0);
     if (usedUp) {
       RootRun earlier = new RootRun("earlier", "earlier");
@@ -108,17 +111,41 @@ final class SimulatedStanding implements StandingRegistry, StandingSettings {
     }
   }
 
+  private void request(String id, StandingTerms terms, Optional<String> line) {
+    apply(
+        new StandingEvent.Requested(
+            Scene.sign(
+                new StandingRecord(
+                    id, terms, Responders.REQUESTER, "nightly", scene.now(), line))));
+  }
+
+  /** A whole quorum grants the renewal at once. From then on, no earlier approval may count. */
+  boolean renew(String run) {
+    Optional<StandingApproval> earlier = latest(run);
+    if (earlier.isEmpty() || !scene.now().isBefore(until)) {
+      return false;
+    }
+    String id = earlier.get().id() + "+";
+    request(id, earlier.get().terms(), Optional.of(root(run)));
+    renewals.put(root(run), id);
+    IntStream.rangeClosed(1, SimulatedWorker.quorum(root(run))).forEach(it -> grant(run, it));
+    var _ = watch().board();
+    endGrants(earlier.get().id(), _ -> true);
+    return true;
+  }
+
+  /** Empty if Temporal has lost it. */
+  private Optional<StandingApproval> latest(String run) {
+    return board().find(renewals.getOrDefault(root(run), root(run)));
+  }
+
   StandingCheck check() {
-    return new StandingCheck(
-        new StandingJudge(this, Scene.VERIFIER),
-        watch(),
-        temporal,
-        scene.worker::policy,
-        TaskQueues.DEFAULT);
+    return new StandingCheck(watch(), temporal, scene.worker::policy, TaskQueues.DEFAULT);
   }
 
   private StandingWatch watch() {
-    return new StandingWatch(this, scene.worker.journal, scene.clock);
+    return new StandingWatch(
+        this, new StandingJudge(this, Scene.VERIFIER), scene.worker.journal, scene.clock);
   }
 
   private static String root(String run) {
@@ -127,9 +154,10 @@ final class SimulatedStanding implements StandingRegistry, StandingSettings {
 
   /** The requester's own grant is sent too, and must never count. */
   boolean grant(String run, int degree) {
-    String id = root(run);
+    String id = latest(run).map(StandingApproval::id).orElse("");
     String name = Responders.APPROVERS.get(degree % Responders.APPROVERS.size());
-    if (revoked.contains(id)
+    if (id.isEmpty()
+        || revoked.contains(id)
         || !scene.now().isBefore(until)
         || scene.worker.departed.contains(name)) {
       return false;
@@ -141,9 +169,12 @@ final class SimulatedStanding implements StandingRegistry, StandingSettings {
   }
 
   boolean revoke(String run) {
-    decide(root(run), false, Responders.RESPONDER);
-    endGrants(root(run), _ -> true);
-    return revoked.add(root(run));
+    Optional<String> id = latest(run).map(StandingApproval::id);
+    id.ifPresent(it -> {
+      decide(it, false, Responders.RESPONDER);
+      endGrants(it, _ -> true);
+    });
+    return id.filter(revoked::add).isPresent();
   }
 
   void departs(String approver) {
@@ -178,10 +209,16 @@ final class SimulatedStanding implements StandingRegistry, StandingSettings {
 
   /** Whether a request that no approver was shown lies within what was granted. */
   boolean covers(Effect.Request request, ActionCall call) {
-    String id = root(request.step().run());
+    String runbook = root(request.step().run());
+    String id =
+        call.approval()
+            .flatMap(GateProof::standing)
+            .map(it -> it.request().body().id())
+            .orElse(runbook);
     if (!used.contains(id)
-        || !request.step().run().startsWith(id)
-        || usedUp
+        || !id.startsWith(runbook)
+        || !request.step().run().startsWith(runbook)
+        || (usedUp && id.equals(runbook))
         || protectedFrom().isEmpty()
         || !call.target().name().equals("prod")) {
       return false;

@@ -60,7 +60,8 @@ final class StandingGateTest {
             1,
             1,
             World.BEGIN.plus(Duration.ofDays(1)));
-    StandingRecord request = new StandingRecord("sa-1", terms, World.REQUESTER, "", World.BEGIN);
+    StandingRecord request =
+        new StandingRecord("sa-1", terms, World.REQUESTER, "", World.BEGIN, Optional.empty());
     return world
         .go()
         .endsWith(

@@ -63,6 +63,7 @@ public record StandingView(
       case OUTDATED -> Text.of("standing.state.outdated");
       case EXPIRED -> Text.of("standing.state.expired");
       case REVOKED -> Text.of("standing.state.revoked");
+      case REPLACED -> Text.of("standing.state.replaced");
     };
   }
 

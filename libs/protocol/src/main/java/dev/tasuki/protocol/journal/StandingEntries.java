@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -113,8 +114,22 @@ public final class StandingEntries {
   }
 
   public static JournalEntry suspension(StandingApproval approval, Text why, Instant now) {
-    return new JournalEntry(
+    return entryOf(
+        approval,
         ofRevision(approval.id(), approval.revision()) + "suspended",
+        Text.of("standing.suspended", why),
+        now);
+  }
+
+  public static JournalEntry replacement(StandingApproval approval, String renewal, Instant now) {
+    return entryOf(
+        approval, ofReplacement(approval) + renewal, Text.of("standing.replaced", renewal), now);
+  }
+
+  private static JournalEntry entryOf(
+      StandingApproval approval, String id, Text says, Instant now) {
+    return new JournalEntry(
+        id,
         KIND,
         now,
         "",
@@ -122,8 +137,21 @@ public final class StandingEntries {
         approval.terms().runbook(),
         approval.terms().target(),
         "",
-        approval.id() + ": " + Text.of("standing.suspended", why).english(),
+        approval.id() + ": " + says.english(),
         new TreeMap<>());
+  }
+
+  /** The id of the renewal that has replaced it, if these ids show one. */
+  public static Optional<String> renewalIn(Set<String> ids, StandingApproval approval) {
+    String prefix = ofReplacement(approval);
+    return ids.stream()
+        .filter(id -> id.startsWith(prefix))
+        .map(id -> id.substring(prefix.length()))
+        .findFirst();
+  }
+
+  private static String ofReplacement(StandingApproval approval) {
+    return PREFIX + approval.id() + "/replaced/";
   }
 
   public static boolean haveRevocation(Set<String> ids, StandingApproval approval) {

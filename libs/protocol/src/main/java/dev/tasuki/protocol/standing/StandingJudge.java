@@ -8,6 +8,7 @@ import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.policy.Quorum;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.standing.GrantRecord;
 import dev.tasuki.runs.standing.StandingApproval;
 import dev.tasuki.runs.standing.StandingProof;
@@ -41,7 +42,10 @@ public record StandingJudge(StandingSettings settings, Verifier verifier) {
     @JsonProperty("expired")
     EXPIRED,
     @JsonProperty("revoked")
-    REVOKED;
+    REVOKED,
+    /** A renewal of it was granted. */
+    @JsonProperty("replaced")
+    REPLACED;
 
     public boolean awaitsGrants() {
       return compareTo(ACTIVE) < 0;
@@ -54,14 +58,40 @@ public record StandingJudge(StandingSettings settings, Verifier verifier) {
   public Status status(StandingApproval approval, Instant now) {
     Optional<Text> over = approval.whyOver(now);
     if (over.isPresent()) {
-      return new Status(
-          approval.revocation().isPresent() ? State.REVOKED : State.EXPIRED, over.get());
+      State ended = approval.revocation().isPresent() ? State.REVOKED : State.EXPIRED;
+      return new Status(approval.wasReplaced() ? State.REPLACED : ended, over.get());
     }
     try {
       checkAllowed(verifier.verify(approval.request()));
       return byQuorum(approval);
     } catch (RunbookException e) {
       return new Status(State.OUTDATED, e.text());
+    }
+  }
+
+  /** Whether it is or was in force, as far as its uses and its remaining grants show. */
+  public boolean wasGranted(StandingApproval approval) {
+    if (approval.timesUsed() > 0) {
+      return true;
+    }
+    String requester = approval.request().body().person().name();
+    List<GrantRecord> grants =
+        approval.grants().stream()
+            .map(Signed::body)
+            .filter(it -> !it.person().name().equals(requester))
+            .toList();
+    List<Person> then = grants.stream().map(GrantRecord::person).toList();
+    List<Person> today =
+        grants.stream()
+            .flatMap(it -> settings.grantor(it.person(), it.at(), approval.terms()).stream())
+            .toList();
+    try {
+      return !grants.isEmpty()
+          && policies(approval.terms()).stream()
+              .allMatch(it -> Quorum.reached(it, then) || Quorum.reached(it, today));
+    } catch (RunbookException noQuorumIsDefined) {
+      // Nothing is in force in that place, and this is asked again once a policy covers it.
+      return false;
     }
   }
 

@@ -19,10 +19,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Suspends the standing approvals whose runs have gone wrong, and all of them if Temporal was set
- * back.
+ * Ends the standing approvals whose renewals were granted. Suspends those whose runs have gone
+ * wrong, and all of them if Temporal was set back.
  */
-public record StandingWatch(StandingRegistry registry, Journal journal, InstantSource clock) {
+public record StandingWatch(
+    StandingRegistry registry, StandingJudge judge, Journal journal, InstantSource clock) {
   /** Such a hold says nothing about the run's changes. */
   private static final List<String> HARMLESS_HOLDS =
       Stream.of(RunbookError.FROZEN, RunbookError.LOCK_BUSY, RunbookError.QUESTION_CLOSED)
@@ -41,7 +42,7 @@ public record StandingWatch(StandingRegistry registry, Journal journal, InstantS
   public StandingBoard board() {
     // A use reaches the journal after the registry, so the journal must be read first.
     Set<String> ids = Set.copyOf(journal.recentIds(StandingEntries.PREFIX));
-    StandingBoard board = registry.board();
+    StandingBoard board = afterRenewals(registry.board(), ids);
     List<StandingApproval> open =
         board.approvals().stream().filter(it -> it.whyOver(clock.instant()).isEmpty()).toList();
     if (open.isEmpty()) {
@@ -64,6 +65,32 @@ public record StandingWatch(StandingRegistry registry, Journal journal, InstantS
       }
     }
     return changed ? registry.board() : board;
+  }
+
+  /** This comes before any suspension, which would remove the grants that show a renewal. */
+  private StandingBoard afterRenewals(StandingBoard board, Set<String> ids) {
+    boolean changed = false;
+    for (StandingApproval approval : board.approvals()) {
+      Optional<String> renewal =
+          approval.whyOver(clock.instant()).isPresent()
+              ? Optional.empty()
+              : StandingEntries.renewalIn(ids, approval).or(() -> grantedRenewal(board, approval));
+      if (renewal.isPresent()) {
+        journal.keep(StandingEntries.replacement(approval, renewal.get(), clock.instant()));
+        var _ = registry.apply(new StandingEvent.Replaced(approval.id(), renewal.get()));
+        changed = true;
+      }
+    }
+    return changed ? registry.board() : board;
+  }
+
+  private Optional<String> grantedRenewal(StandingBoard board, StandingApproval earlier) {
+    return board.approvals().stream()
+        .dropWhile(it -> !it.id().equals(earlier.id()))
+        .skip(1)
+        .filter(it -> it.request().body().renews(earlier.request().body()) && judge.wasGranted(it))
+        .map(StandingApproval::id)
+        .findFirst();
   }
 
   /** Looks at the runs that are using an approval, and returns it as it then stands. */

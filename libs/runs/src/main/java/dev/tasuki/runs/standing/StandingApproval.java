@@ -16,7 +16,7 @@ import java.util.Optional;
  * on today's policy.
  *
  * @param suspension why the grants of the previous revision no longer count
- * @param revocation says who has revoked it, and why
+ * @param revocation says who has revoked it and why, or which renewal has replaced it
  * @param uses those that are open or still count, and the last ten
  */
 public record StandingApproval(
@@ -54,6 +54,10 @@ public record StandingApproval(
             .map(until -> Text.of("standing.expired", until)));
   }
 
+  public boolean wasReplaced() {
+    return revocation.flatMap(why -> why.argumentOf("standing.replaced", 0)).isPresent();
+  }
+
   public int timesUsed() {
     return uses.isEmpty() ? 0 : uses.getLast().number();
   }
@@ -74,6 +78,7 @@ public record StandingApproval(
                   it.decision().body().person().name(),
                   it.decision().body().reason()));
       case StandingEvent.RevocationFound _ -> revoked(Text.of("standing.revoked-in-journal"));
+      case StandingEvent.Replaced it -> revoked(Text.of("standing.replaced", it.renewal()));
       case StandingEvent.Used it -> used(it, now);
       case StandingEvent.Ended it ->
           useBy(it.run())

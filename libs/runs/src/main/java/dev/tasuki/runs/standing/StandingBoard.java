@@ -31,6 +31,14 @@ public record StandingBoard(List<StandingApproval> approvals) {
     return approvals.stream().filter(it -> it.id().equals(id)).findFirst();
   }
 
+  /** Those that were requested before this one in its place, the oldest first. */
+  public List<StandingApproval> before(StandingApproval later) {
+    return approvals.stream()
+        .takeWhile(it -> !it.id().equals(later.id()))
+        .filter(it -> it.terms().place().equals(later.terms().place()))
+        .toList();
+  }
+
   public static RunbookException unknown(String id) {
     return new RunbookException(
         RunbookError.RUN_UNKNOWN, Text.of("standing.unknown", ShortText.of(id, 60)));

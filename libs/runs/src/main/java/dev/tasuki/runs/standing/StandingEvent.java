@@ -14,7 +14,8 @@ import java.util.List;
   @JsonSubTypes.Type(value = StandingEvent.Used.class, name = "used"),
   @JsonSubTypes.Type(value = StandingEvent.Ended.class, name = "ended"),
   @JsonSubTypes.Type(value = StandingEvent.Suspended.class, name = "suspended"),
-  @JsonSubTypes.Type(value = StandingEvent.RevocationFound.class, name = "revocation-found")
+  @JsonSubTypes.Type(value = StandingEvent.RevocationFound.class, name = "revocation-found"),
+  @JsonSubTypes.Type(value = StandingEvent.Replaced.class, name = "replaced")
 })
 public sealed interface StandingEvent {
   /** The id of the standing approval. */
@@ -54,4 +55,7 @@ public sealed interface StandingEvent {
 
   /** The journal has a revocation, which may never reach the registry. */
   record RevocationFound(String id) implements StandingEvent {}
+
+  /** Its renewal was granted, which ends it for good. */
+  record Replaced(String id, String renewal) implements StandingEvent {}
 }

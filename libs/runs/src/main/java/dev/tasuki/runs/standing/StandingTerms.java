@@ -64,6 +64,19 @@ public record StandingTerms(
         && start.origin().isEmpty();
   }
 
+  /** What a renewal always shares with the standing approval that it renews. */
+  public List<String> place() {
+    return List.of(runbook, target, startedBy);
+  }
+
+  boolean sharesAStartWith(StandingTerms other) {
+    return definition.equals(other.definition)
+        && alerts.overlaps(other.alerts)
+        && parameters.entrySet().stream()
+            .allMatch(it ->
+                it.getValue().overlaps(other.parameters.getOrDefault(it.getKey(), it.getValue())));
+  }
+
   /** The bound that the signed start of a run does not keep, if any. */
   public Optional<Text> whyOutside(StartRecord start) {
     if (!isUnattended(start) || !start.requester().name().equals(startedBy)) {

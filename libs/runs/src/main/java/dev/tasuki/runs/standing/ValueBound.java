@@ -2,11 +2,13 @@ package dev.tasuki.runs.standing;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.google.common.primitives.Doubles;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -79,6 +81,20 @@ public sealed interface ValueBound {
           value instanceof Number number
               && number.doubleValue() >= range.least
               && number.doubleValue() <= range.most;
+    };
+  }
+
+  /** Whether some value, or the absence of one, keeps both bounds. */
+  default boolean overlaps(ValueBound other) {
+    return switch (this) {
+      case Anything _ -> true;
+      case OneOf listed when other instanceof OneOf too ->
+          equals(other) || !Collections.disjoint(listed.values, too.values);
+      case Between range when other instanceof Between too ->
+          range.least <= too.most && too.least <= range.most;
+      case Between _ when other instanceof OneOf listed ->
+          listed.values.stream().anyMatch(it -> allows(Optional.ofNullable(Doubles.tryParse(it))));
+      case OneOf _, Between _ -> other.overlaps(this);
     };
   }
 

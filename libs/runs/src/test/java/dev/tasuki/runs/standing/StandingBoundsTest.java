@@ -46,7 +46,8 @@ final class StandingBoundsTest {
           2,
           1,
           NOW.plus(Duration.ofDays(30)));
-  private static final StandingRecord REQUEST = new StandingRecord("sa-1", TERMS, MEMBER, "", NOW);
+  private static final StandingRecord REQUEST =
+      new StandingRecord("sa-1", TERMS, MEMBER, "", NOW, Optional.empty());
   private static final StandingEvent REQUESTED =
       new StandingEvent.Requested(Signed.unsigned(REQUEST));
   private static final StandingBoard BOARD = StandingBoard.EMPTY.after(REQUESTED, NOW);
@@ -70,6 +71,26 @@ final class StandingBoundsTest {
   void aBoundAllowsOnlyWhatItNames(String bound, String json, boolean allowed) {
     assertThat(ValueBound.parse(bound).allows(Optional.of(Json.read(json, Object.class))))
         .isEqualTo(allowed);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          shop,cart | cart,etc | true
+          shop      | cart     | false
+          shop      | *        | true
+          1..5      | *        | true
+          1..5      | 5..9     | true
+          1..5      | 6..9     | false
+          1..5      | 0,5      | true
+          1..5      | 0,five   | false
+          """)
+  void twoBoundsOverlapIfAValueKeepsBoth(String one, String other, boolean overlap) {
+    assertThat(ValueBound.parse(one).overlaps(ValueBound.parse(other)))
+        .isEqualTo(ValueBound.parse(other).overlaps(ValueBound.parse(one)))
+        .isEqualTo(overlap);
   }
 
   @Test

@@ -227,14 +227,19 @@ final class StandingFrontEndsIT {
     String terms = taro.say("standing", "request", id, "--reason=again");
     String renewal = found("sa-\\w+", terms);
     assertThat(List.of(terms, mei.get("/console/standing/" + renewal).text()))
-        .allSatisfy(it -> assertThat(it).contains("It renews " + id, edit));
+        .allSatisfy(
+            it -> assertThat(it).contains("It renews " + id, edit, "Granting it ends " + id));
     assertThat(taro.say("failures")).contains("standing grant " + renewal);
     grant(second, renewal);
     mei.submit(mei.get("/console/standing/" + renewal).form("standing grant"));
     assertThat(taro.say("schedules")).contains(renewal + " covers").doesNotContain("attention");
 
-    new StandingApi(sandbox).revoke(id);
+    assertThat(show(id).state()).isEqualTo(StandingJudge.State.REPLACED);
     new StandingApi(sandbox).revoke(renewal);
+    Files.writeString(file, Files.readString(file).replace("node-3", "node-30"));
+    assertThat(taro.say("reload")).doesNotContain("is in force");
+    assertThat(taro.say("standing", "show", id))
+        .contains("its renewal " + renewal + " was granted");
     assertThat(taro.say("schedules")).contains("needs a person").doesNotContain("attention");
   }
 
