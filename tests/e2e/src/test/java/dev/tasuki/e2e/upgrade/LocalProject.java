@@ -77,11 +77,20 @@ final class LocalProject {
   }
 
   ProcessBuilder run(ReleasedBuild release, String... options) throws IOException {
-    return prepared(release.installedTasuki(cache.resolve("release")), options);
+    ProcessBuilder tasuki = prepared(release.installedTasuki(cache.resolve("release")), options);
+    return release.format() < 6 ? tasuki : acceptingOtherSurroundings(tasuki);
   }
 
   ProcessBuilder run(String... options) {
-    return prepared(new ProcessBuilder(SharedRelease.launcher()), options);
+    return acceptingOtherSurroundings(
+        prepared(new ProcessBuilder(SharedRelease.launcher()), options));
+  }
+
+  /** From format 6 on, a run knows its folder and its variables, which a test cannot keep. */
+  private static ProcessBuilder acceptingOtherSurroundings(ProcessBuilder tasuki) {
+    String variables = String.join(",", tasuki.environment().keySet());
+    tasuki.command().add("--accept-changed=project,TASUKI_HOME,FAKETIME_SHARED," + variables);
+    return tasuki;
   }
 
   /** The command must stop for an answer. Returns what it has printed. */
@@ -104,6 +113,7 @@ final class LocalProject {
   private ProcessBuilder prepared(ProcessBuilder tasuki, String... options) {
     tasuki.command().addAll(List.of("run", "append.yaml", "--mode", "execute", "--state", "state"));
     tasuki.command().addAll(List.of(options));
+    tasuki.environment().keySet().retainAll(List.of("PATH", "HOME", "TASUKI_HOME"));
     tasuki.environment().putAll(SharedRelease.VARIABLES);
     tasuki.environment().putAll(environment);
     tasuki.environment().put("XDG_CACHE_HOME", cache.toString());

@@ -71,10 +71,18 @@ final class RecordReleasesIT {
                 stored, folder.resolve("cache"), clock.temporalIn(folder), clock.environment()),
             release);
       }
+      if (format >= UnattendedRuns.FORMAT) {
+        UnattendedRuns.install(team);
+        team.addToPolicy(UnattendedRuns.POLICY);
+      }
       String config = team.configuration();
       ChildProcess worker = team.worker(release, "released-worker");
       ChildProcess starter = team.starter(release, "released-starter");
 
+      Optional<UnattendedRuns> unattended =
+          format >= UnattendedRuns.FORMAT
+              ? Optional.of(UnattendedRuns.begin(sandbox, flags, clock.now()))
+              : Optional.empty();
       Recovery frozen = failNode(sandbox);
       Recovery asking = failNode(sandbox);
       // Before an instance is replaced, so that the nodes match the instances of a new sandbox.
@@ -115,6 +123,7 @@ final class RecordReleasesIT {
               incidentView,
               head,
               plugin,
+              unattended,
               flags.changes())
           .pack(format, stored);
     }

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param incidentView what the release's API answered for the incident
  * @param journalHead what its {@code tasuki audit head} printed
  * @param plugin absent if the release had no SDK
+ * @param unattended absent if the release had no standing approvals
  * @param flags the changes that the plug-in has made
  */
 record ReleaseRecording(
@@ -41,6 +42,7 @@ record ReleaseRecording(
     JsonNode incidentView,
     String journalHead,
     Optional<PluginRuns> plugin,
+    Optional<UnattendedRuns> unattended,
     List<FlagService.Change> flags) {
   static final int NODES = 30;
   static final String DATABASE = "temporal.db";

@@ -59,6 +59,7 @@ final class StoredStateIT {
       String askingRun = recording.asking().id();
       team.addToKeys(recording.keys());
       recording.plugin().ifPresent(_ -> team.addToKeys(flags.settings()));
+      recording.unattended().ifPresent(_ -> team.addToPolicy(UnattendedRuns.POLICY));
       if (format > 2) {
         // The file is the same for every format, so only the first loads the whole library with it.
         team.addToKeys("shipped: [node-replace]\n");
@@ -70,12 +71,10 @@ final class StoredStateIT {
       assertThat(Recovery.watching(sandbox).awaitEnd(recording.finishedRun()).state())
           .isEqualTo(RunState.DONE);
       assertThat(hanako.switches().toString()).contains(TeamRequests.FREEZE);
-      assertThat(
-              asking
-                  .await(askingRun, "asks", view -> !view.open().approvals().isEmpty())
-                  .progress()
-                  .notes())
-          .anyMatch(note -> note.startsWith("This run began on an earlier release"));
+      List<String> notes = asking.awaitApprovalRequest(askingRun).progress().notes();
+      assertThat(notes.toString().contains("keeps its faults in retries"))
+          .as("%s", notes)
+          .isEqualTo(format < 6);
       asking.approve(askingRun);
       assertThat(
               asking
@@ -90,6 +89,7 @@ final class StoredStateIT {
       asking.assertReplacedOnce(asking.awaitEnd(askingRun));
 
       recording.plugin().ifPresent(runs -> runs.finish(sandbox, flags));
+      recording.unattended().ifPresent(runs -> runs.finish(sandbox, flags, clock.now()));
 
       String incident = recording.incident();
       JsonNode before = recording.incidentView();

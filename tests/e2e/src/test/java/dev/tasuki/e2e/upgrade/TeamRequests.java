@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.CommandRequest;
+import dev.tasuki.protocol.api.ScheduleRequest;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.DemoPerson;
@@ -17,12 +18,13 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/** Hanako's requests about freezes, incidents and held steps, to a starter of any version. */
+/** Hanako's requests about freezes, incidents, schedules and holds, to a starter of any version. */
 record TeamRequests(Sandbox sandbox) {
   static final String FREEZE = "db-migration";
 
   private static final String FREEZES = "/api/v1/freezes";
   private static final String INCIDENTS = "/api/v1/incidents";
+  private static final String SCHEDULES = "/api/v1/schedules";
 
   void freeze(String action) {
     var _ =
@@ -71,6 +73,14 @@ record TeamRequests(Sandbox sandbox) {
 
   JsonNode incident(String id) {
     return get(INCIDENTS + "/" + id);
+  }
+
+  JsonNode schedules() {
+    return get(SCHEDULES);
+  }
+
+  void pauseSchedule(String id, boolean paused, String reason) {
+    var _ = post(SCHEDULES, Json.write(new ScheduleRequest(id, paused, reason)));
   }
 
   JsonNode switches() {

@@ -45,6 +45,7 @@ final class TeamServers implements AutoCloseable {
   private final Sandbox sandbox;
   private final Map<String, String> environment;
   private String keys = "";
+  private String policy = "";
   private final Deque<ChildProcess> started = new ArrayDeque<>();
 
   /** Every process gets the variables of {@code environment}. */
@@ -93,6 +94,11 @@ final class TeamServers implements AutoCloseable {
   /** For the processes that start from now on. */
   void addToKeys(String lines) {
     keys += lines;
+  }
+
+  /** One more line under {@code policy}, for the processes that start from now on. */
+  void addToPolicy(String line) {
+    policy = line;
   }
 
   /** Makes the processes that start from now on keep a journal. Comes after {@link #addToKeys}. */
@@ -203,6 +209,7 @@ final class TeamServers implements AutoCloseable {
     for (Map.Entry<String, String> value :
         Map.ofEntries(
                 Map.entry("team", folder.toString()),
+                Map.entry("policy", policy),
                 Map.entry("temporal", sandbox.temporalAddress()),
                 Map.entry("secrets", String.valueOf(sandbox.tokenFile(hanako.name()).getParent())),
                 Map.entry("aws", sandbox.aws().url()),

@@ -32,6 +32,7 @@ policy:
     - { approvers: ["@sre-oncall"], number: 1, expires: 1h, valid-for: 1h }
   may:
     - { verbs: [execute], who: ["@sre-oncall", "alert:main"] }
+  ${policy}
 slack:
   api: "${slack}"
   channel: C0TASUKI01
