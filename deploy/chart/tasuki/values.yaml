@@ -77,6 +77,7 @@ payloads:
 # The journal is the audit log. Its keys, and S3 or PostgreSQL, go under `config.journal`: see docs/operate/journal.md.
 journal:
   # For a journal in a folder, an existing PersistentVolumeClaim that all pods can write to.
+  # If the journal has no store, the chart creates a claim like that of `payloads`, which stays when you uninstall the release.
   claim: ""
 
 # Settings of all pods. The starter and each worker can override some of them.

@@ -1,4 +1,5 @@
 # Two starters behind an ingress; runs in one pool, the credentials of production in another. Names are yours to replace.
+# "tasuki setup --values FILE" makes the keys of the starter, the histories and the journal.
 image:
   repository: registry.example.com/ops/tasuki
   digest: sha256:2c26b46b68ffc68ff99b453c1d30413413422d706483bfa0f98a5e886266e7ae
@@ -30,11 +31,20 @@ config:
       - { verbs: [execute], who: ["@platform-sre", "alert:main"] }
       - { verbs: [command], who: ["@platform-sre"] }
   keys:
-    signing: { id: starter-2026-11, key: "file:/run/secrets/tasuki-signing/starter-2026-11.key" }
+    signing: { id: starter-1, key: "file:/run/secrets/tasuki-signing/starter.key" }
     verifying:
-      - { id: starter-2026-11, public: "MCowBQYDK2VwAyEAYkGpOVsnDGg20G46tP/4CtI3U5vO4CDcnGp9XdXybVA=" }
+      - { id: starter-1, public: "MCowBQYDK2VwAyEAStarterKeyThatTasukiSetupReplacesAAAAAAAAAA=" }
     reviewing:
       - { id: reviewer-2026-11, public: "MCowBQYDK2VwAyEA/Y9tMMW4UG/VeBpYcSWmIZKC6p5urzHRvtyYUP4Jm0I=" }
+    history:
+      current: history-1
+      known: [{ id: history-1, key: "file:/run/secrets/tasuki-history/history.key" }]
+      required-from: "1970-01-01T00:00:00Z"
+      encrypt: true
+  journal:                              # on a volume that the chart creates
+    signing: { id: journal-1, key: "file:/run/secrets/tasuki-journal/journal.key" }
+    verifying:
+      - { id: journal-1, public: "MCowBQYDK2VwAyEAJournalKeyThatTasukiSetupReplacesAAAAAAAAAA=" }
   slack:
     channel: C0123ABCD
     team: T0123ABCD
@@ -48,6 +58,7 @@ runbooks: { configMap: tasuki-runbooks, bundle: runbooks.bundle.json }
 payloads: { storageClass: shared, size: 50Gi }
 
 pods:
+  secrets: [tasuki-history, tasuki-journal]
   tolerations: [{ key: dedicated, value: operations, effect: NoSchedule }]
 
 starter:

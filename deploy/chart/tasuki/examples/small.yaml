@@ -1,5 +1,5 @@
 # The least that runs: one worker and one starter, for a first try.
-#   kubectl create secret generic tasuki-signing --from-file=starter.key
+#   tasuki setup --values small.yaml    # makes the keys, and prints the commands that create their Secrets
 #   helm install tasuki deploy/chart/tasuki --values small.yaml
 image:
   repository: registry.example.com/ops/tasuki
@@ -21,12 +21,24 @@ config:
     groups: { "@team": [aiko, ben] }
   policy:
     may: [{ verbs: [execute, command], who: ["@team"] }]
-  keys:                                 # tasuki keys new --id starter-1 --file starter.key
+  keys:
     signing: { id: starter-1, key: "file:/run/secrets/tasuki-signing/starter.key" }
     verifying:
-      - { id: starter-1, public: "MCowBQYDK2VwAyEAYkGpOVsnDGg20G46tP/4CtI3U5vO4CDcnGp9XdXybVA=" }
+      - { id: starter-1, public: "MCowBQYDK2VwAyEAStarterKeyThatTasukiSetupReplacesAAAAAAAAAA=" }
+    history:
+      current: history-1
+      known: [{ id: history-1, key: "file:/run/secrets/tasuki-history/history.key" }]
+      required-from: "1970-01-01T00:00:00Z"
+      encrypt: true
+  journal:                              # on a volume that the chart creates
+    signing: { id: journal-1, key: "file:/run/secrets/tasuki-journal/journal.key" }
+    verifying:
+      - { id: journal-1, public: "MCowBQYDK2VwAyEAJournalKeyThatTasukiSetupReplacesAAAAAAAAAA=" }
 
 payloads: { accessMode: ReadWriteOnce, size: 1Gi }   # enough while all pods are on one node
+
+pods:
+  secrets: [tasuki-history, tasuki-journal]
 
 starter:
   secrets: [tasuki-signing]

@@ -21,4 +21,4 @@ config:
 payloads: { volume: false }
 
 pods:
-  secrets: [tasuki-journal]
+  secrets: [tasuki-history, tasuki-journal]

@@ -18,13 +18,37 @@
 {{- if include "tasuki.pluginVolume" . -}}
 {{- $_ := set $own "plugins" (dict "folder" "plugins") -}}
 {{- end -}}
-{{- if (.Values.journal).claim -}}
+{{- if and .Release.IsInstall (include "tasuki.unprotected" .) -}}
+{{- fail (printf "config lacks %s; run \"tasuki setup --values FILE\" for your values, which adds the keys" (include "tasuki.unprotected" .)) -}}
+{{- end -}}
+{{- if include "tasuki.journalClaim" . -}}
 {{- $_ := set $own "journal" (dict "folder" "/var/lib/tasuki/journal") -}}
 {{- end -}}
 {{- if include "tasuki.spoolVolume" . -}}
 {{- $_ := set $own "journal" (merge (dict "spool" "/var/spool/tasuki") (default dict $own.journal)) -}}
 {{- end -}}
 {{- mustMergeOverwrite (deepCopy .Values.config) $own | toYaml -}}
+{{- end -}}
+
+{{/* The settings without which no new run changes anything. An upgrade may lack them, so that its open runs go on. */}}
+{{- define "tasuki.unprotected" -}}
+{{- $missing := list -}}
+{{- if not .Values.config.journal }}{{ $missing = append $missing "journal" }}{{ end -}}
+{{- if not (get (default dict (.Values.config.keys).history) "required-from") }}{{ $missing = append $missing "keys.history.required-from" }}{{ end -}}
+{{- join " and " $missing -}}
+{{- end -}}
+
+{{/* The claim of a journal that has no other store. The chart makes one if it knows how to make that of the payloads. */}}
+{{- define "tasuki.journalClaim" -}}
+{{- $journal := default dict .Values.config.journal -}}
+{{- if (.Values.journal).claim -}}
+{{- .Values.journal.claim -}}
+{{- else if or (not $journal) $journal.s3 $journal.postgresql $journal.folder -}}
+{{- else if and (include "tasuki.payloadVolume" .) (not .Values.payloads.claim) -}}
+{{- include "tasuki.name" . }}-journal
+{{- else -}}
+{{- fail "the journal has no store; set journal.claim, config.journal.s3 or config.journal.postgresql" -}}
+{{- end -}}
 {{- end -}}
 
 {{/* Empty without one. Values of an earlier release, reused by an upgrade, do not have the key. */}}

@@ -137,7 +137,7 @@ spec:
         - { name: spool, mountPath: /var/spool/tasuki }
         {{- end }}
         - { name: tmp, mountPath: /tmp }
-        {{- if (.root.Values.journal).claim }}
+        {{- if include "tasuki.journalClaim" .root }}
         - { name: journal, mountPath: /var/lib/tasuki/journal }
         {{- end }}
         {{- if .root.Values.runbooks.configMap }}
@@ -165,7 +165,7 @@ spec:
     {{- end }}
     - name: tmp
       emptyDir: { sizeLimit: 256Mi }
-    {{- with (.root.Values.journal).claim }}
+    {{- with include "tasuki.journalClaim" .root }}
     - name: journal
       persistentVolumeClaim: { claimName: {{ . }} }
     {{- end }}

@@ -39,14 +39,8 @@ policy:
     - { verbs: [execute], who: ["@sre"] }
     - { verbs: [command], who: ["@sre"] }   # without this rule, every member may abort a run or move a held one on
 
-# Neither worker nor starter starts without keys: by these a worker knows what the starter has sent.
-#   bin/tasuki keys new
-# makes a pair and prints these lines:
-# keys:
-#   signing: { id: starter-2026-11, key: "file:/etc/tasuki/starter-2026-11.key" }
-#   verifying:
-#     - { id: starter-2026-11, public: "…" }
-
+# Tasuki needs keys, a journal and a payload store. This makes them, and adds their sections "keys", "journal" and "evidence":
+#   bin/tasuki setup --write --config tasuki.yml
 # slack:                             # approval requests and answers in Slack
 #   channel: C0123ABCD
 #   team: T0123ABCD
@@ -56,7 +50,3 @@ policy:
 # alerts:                            # POST /alerts/main of the starter
 #   main: { source: alertmanager, tokens: [env:ALERT_TOKEN], targets: [staging], start: diagnose }
 
-# journal:                           # who decided and changed what, for longer than Temporal keeps it: docs/operate/journal.md
-
-# evidence:                          # large values and sealed evidence: one folder for the starter and all workers
-#   folder: /var/lib/tasuki/evidence

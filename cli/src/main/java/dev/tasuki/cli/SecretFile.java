@@ -7,6 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.function.Supplier;
 
 /** Files and folders that only their owner can read. */
 public final class SecretFile {
@@ -24,6 +25,15 @@ public final class SecretFile {
     Files.deleteIfExists(copy);
     write(copy, text);
     Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** Makes a file and its folder, unless the file is there. It appears whole or not at all. */
+  public static Path once(Path file, Supplier<String> content) throws IOException {
+    if (!Files.exists(file)) {
+      folder(file.resolveSibling(""));
+      replace(file, content.get());
+    }
+    return file;
   }
 
   /** Makes a folder, and those above it where they are missing. */

@@ -10,6 +10,7 @@ import dev.tasuki.journal.store.Journals;
 import dev.tasuki.protocol.journal.IncidentEntries;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
@@ -151,6 +152,33 @@ final class AuditCommandsTest {
     assertThat(run("evidence", "export", "drain:prod-a:a", "--out", zip).out)
         .contains("INCOMPLETE");
     assertThat(run("evidence", "export", "drain:prod-a:a", "--out", zip).code).isEqualTo(1);
+  }
+
+  @Test
+  void onlyACompleteBundleOfAKnownSignerIsVerified() {
+    String open = folder.resolve("open.zip").toString();
+    String whole = folder.resolve("whole.zip").toString();
+    try (Journal journal = open()) {
+      journal.append(List.of(ofRun("start", "one", "01"), ofRun("end", "one", "02")));
+    }
+    assertThat(run("evidence", "export", "drain:prod-a:a", "--out", open).code).isZero();
+    assertThat(run("evidence", "export", "drain:prod-a:b", "--out", whole).code).isZero();
+    String key = run("audit", "verify").out.replaceFirst("(?s).*signed by (\\S+).*", "$1");
+    String other = SigningKeys.make("other").publicText();
+
+    assertThat(run("evidence", "verify", whole).code).isZero();
+    assertThat(CommandRun.of(Map.of(), "evidence", "verify", whole, "--key", key).code).isZero();
+    assertThat(run("evidence", "verify", whole, "--key", other).code).isOne();
+    CommandRun incomplete = run("evidence", "verify", open, "-o", "json");
+    assertThat(incomplete.code).isOne();
+    assertThat(incomplete.err).contains("incomplete");
+    for (CommandRun unchecked :
+        List.of(
+            CommandRun.of(Map.of(), "evidence", "verify", whole),
+            CommandRun.of(Map.of(), "audit", "verify", "--journal", folder.toString()))) {
+      assertThat(unchecked.code).isOne();
+      assertThat(unchecked.err).contains("--key");
+    }
   }
 
   @Test

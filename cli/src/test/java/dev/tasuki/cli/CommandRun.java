@@ -15,7 +15,7 @@ import java.util.function.Function;
 
 /** One command, run in this JVM with what a person would type. */
 public final class CommandRun {
-  static final Instant NOW = Instant.parse("2026-11-22T03:02:05Z");
+  public static final Instant NOW = Instant.parse("2026-11-22T03:02:05Z");
 
   public final String out;
   public final String err;

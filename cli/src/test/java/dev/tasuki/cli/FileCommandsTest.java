@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.keys.Keys;
 import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.HistoryCheckup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -118,7 +119,7 @@ class FileCommandsTest {
     HistoryCheckup doctor = new HistoryCheckup(keys, Secrets.of(Map.of()), Locale.ENGLISH);
 
     assertThat(made.out).doesNotContain(Files.readString(file).strip());
-    assertThat(doctor.look().getFirst().line()).contains("proves by h1/", "refuses nothing");
+    assertThat(doctor.look()).noneMatch(Diagnosis::wrong);
     Files.writeString(file, "a short password");
     assertThat(doctor.look().getFirst().line()).contains("not 32 bytes").doesNotContain("password");
 

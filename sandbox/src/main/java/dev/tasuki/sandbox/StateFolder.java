@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox;
 
+import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.sandbox.alert.SourcePost;
 import dev.tasuki.sandbox.systems.FakeSystems;
@@ -104,6 +105,7 @@ final class StateFolder implements AutoCloseable {
     secret("slack-signing-secret", facts.slack().signingSecret());
     SigningKeys keys = SigningKeys.make("sandbox");
     secret("signing-key", keys.privateText());
+    secret("history-1", HistoryKey.newText());
     facts.people().forEach(person -> secret(person.name() + "-token", person.token()));
     secret("systems-token", facts.systems().token());
     String systems = facts.systems().configuration(reference("systems-token"));
@@ -200,6 +202,7 @@ final class StateFolder implements AutoCloseable {
     keys:
       signing: { id: %s, key: %s }
       verifying: [ { id: %s, public: "%s" } ]
+      history: { current: history-1, known: [{ id: history-1, key: %s }], required-from: "1970-01-01T00:00:00Z" }
     alerts:
       %s: { source: alertmanager, tokens: [%s], targets: [%s], start: execute }
     %s
@@ -239,6 +242,7 @@ final class StateFolder implements AutoCloseable {
             reference("signing-key"),
             keys.id(),
             keys.publicText(),
+            reference("history-1"),
             INTEGRATION,
             reference("alert-token"),
             CLUSTER,

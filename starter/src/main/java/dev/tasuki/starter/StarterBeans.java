@@ -10,6 +10,7 @@ import dev.tasuki.protocol.doctor.ExpiryCheckup;
 import dev.tasuki.protocol.doctor.outbound.Ways;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.protocol.start.StartRules;
 import dev.tasuki.runs.pause.SwitchboardCopies;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.starter.alert.heartbeat.AlertHeartbeats;
@@ -125,6 +126,7 @@ final class StarterBeans {
     return new RunLauncher(
         temporal,
         namespace,
+        new StartRules(configuration),
         lost,
         uploads,
         new RunLinks(configuration),

@@ -1,7 +1,6 @@
 package dev.tasuki.starter;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.configuration.EvidenceSettings;
 import dev.tasuki.configuration.LiveSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TelemetrySettings;
@@ -10,7 +9,6 @@ import dev.tasuki.configuration.alert.AlertSettings;
 import dev.tasuki.configuration.alert.Integration;
 import dev.tasuki.configuration.incident.IncidentSettings;
 import dev.tasuki.configuration.installation.Ports;
-import dev.tasuki.configuration.keys.Keys;
 import dev.tasuki.configuration.outbound.OutboundSettings;
 import dev.tasuki.configuration.plugin.OwnActions;
 import dev.tasuki.configuration.policy.Allowance;
@@ -31,18 +29,19 @@ import dev.tasuki.configuration.targets.PodWork;
 import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.runs.breaker.StormLimits;
 import dev.tasuki.runs.breaker.Storms;
+import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.view.RunAttribute;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.breaker.BreakersOfTarget;
+import dev.tasuki.workflows.history.HistoryProtection;
 import dev.tasuki.workflows.incident.LedIncident;
 import dev.tasuki.workflows.memory.MemoryWorkflow;
 import dev.tasuki.workflows.memory.NoticeMemory;
 import dev.tasuki.workflows.namespace.NamespaceAttributes;
 import dev.tasuki.workflows.oncall.OnCallOfNamespace;
 import dev.tasuki.workflows.pause.SwitchesOfNamespace;
-import dev.tasuki.workflows.payload.TasukiData;
 import dev.tasuki.workflows.run.TaskQueues;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.history.v1.HistoryEvent;
@@ -50,7 +49,6 @@ import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;
 import io.temporal.api.workflowservice.v1.GetWorkflowExecutionHistoryRequest;
 import io.temporal.api.workflowservice.v1.ListOpenWorkflowExecutionsRequest;
 import io.temporal.client.WorkflowClient;
-import io.temporal.client.WorkflowClientOptions;
 import io.temporal.serviceclient.OperatorServiceStubs;
 import io.temporal.serviceclient.OperatorServiceStubsOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
@@ -116,14 +114,20 @@ final class StarterFixture implements AutoCloseable {
                 .setSystemInfoTimeout(Duration.ofMinutes(1))
                 .setTarget(address)
                 .build());
-    client =
-        WorkflowClient.newInstance(
-            stubs,
-            WorkflowClientOptions.newBuilder().setDataConverter(TasukiData.converter()).build());
+    StarterStores.forget(address);
+    TasukiConfiguration stores = StarterStores.read(address);
+    HistoryProtection protection =
+        HistoryProtection.of(
+            stores,
+            Secrets.of(Map.of()),
+            stores.evidence().folder().map(PayloadFolder::new),
+            (_, _) -> {});
+    client = WorkflowClient.newInstance(stubs, protection.clientOptions().build());
     workers =
         WorkerFactory.newInstance(
             client,
             WorkerFactoryOptions.newBuilder()
+                .setWorkerInterceptors(protection.workerInterceptors())
                 .setShutdownCheckInterval(Duration.ofMillis(1))
                 .build());
     Worker worker = workers.newWorker(TaskQueues.DEFAULT);
@@ -329,6 +333,7 @@ final class StarterFixture implements AutoCloseable {
     alerts.put("am", integration("am", "execute"));
     alerts.put("am-without-rule", integration("am-without-rule", "execute"));
     alerts.put("am-careful", integration("am-careful", "diagnose"));
+    TasukiConfiguration stores = StarterStores.read(temporalAddress);
     return new TasukiConfiguration(
         new TemporalSettings(temporalAddress, "default"),
         new TasukiConfiguration.Links("http://ui:8233/", "http://starter:8080"),
@@ -357,9 +362,9 @@ final class StarterFixture implements AutoCloseable {
         "http://127.0.0.1:1",
         new WorkerSettings("127.0.0.1", Ports.free(), List.of("default"), Optional.empty(), 10),
         new TasukiConfiguration.Listen("127.0.0.1", Ports.free(), Ports.free()),
-        EvidenceSettings.NONE,
-        keys(),
-        Optional.empty(),
+        stores.evidence(),
+        stores.keys(),
+        stores.journal(),
         Locale.ENGLISH,
         ZoneOffset.UTC,
         Optional.empty(),
@@ -375,14 +380,6 @@ final class StarterFixture implements AutoCloseable {
         TelemetrySettings.NONE,
         new TreeMap<>(),
         OwnActions.NONE,
-        new TreeMap<>(),
-        Optional.empty());
-  }
-
-  static Keys keys() {
-    return new Keys(
-        Optional.of(new Keys.Signing(KEYS.id(), new SecretReference("env:STARTER_KEY"))),
-        new TreeMap<>(Map.of(KEYS.id(), KEYS.publicText())),
         new TreeMap<>(),
         Optional.empty());
   }

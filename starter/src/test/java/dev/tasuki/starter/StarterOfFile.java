@@ -42,15 +42,13 @@ final class StarterOfFile implements AutoCloseable {
         """
         temporal: { address: "%s" }
         starter: { port: %d, management-port: %d }
-        keys:
-          signing: { id: starter-1, key: "env:STARTER_KEY" }
-          verifying: [{ id: starter-1, public: "%s" }]
+        %s
         """
             .formatted(
                 fixture.configuration().temporal().address(),
                 Ports.free(),
                 Ports.free(),
-                StarterFixture.KEYS.publicText());
+                StarterStores.settings(fixture.configuration().temporal().address()));
     Path file = Files.writeString(folder.resolve("tasuki.yml"), members + rest);
     var read = ConfigurationReader.read(file, new TreeMap<>());
     this.fixture = fixture;

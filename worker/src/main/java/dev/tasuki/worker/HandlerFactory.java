@@ -177,9 +177,10 @@ final class HandlerFactory {
       WorkerStanding standing) {
     GatePolicies policies = new GatePolicies(configuration);
     StepTargets places = new StepTargets(configuration);
+    TemporalHistories histories = new TemporalHistories(client);
     return new Trust(
             verifier,
-            new TemporalHistories(client),
+            histories,
             policies::of,
             new CurrentApprovers(configuration)::of,
             configuration.keys().history().flatMap(HistorySettings::requiredFrom),
@@ -188,6 +189,7 @@ final class HandlerFactory {
             new ReachableTargets(configuration),
             TaskQueues.DEFAULT,
             InstantSource.system())
+        .admitting(new NewRuns(configuration, histories))
         .with(standing.check);
   }
 

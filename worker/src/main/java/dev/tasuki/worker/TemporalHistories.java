@@ -6,10 +6,12 @@ import com.google.protobuf.Timestamp;
 import dev.tasuki.activities.trust.ChildOrder;
 import dev.tasuki.activities.trust.ExecutionStart;
 import dev.tasuki.activities.trust.RunHistories;
+import dev.tasuki.attempt.RunReference;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.run.RunInput;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -22,6 +24,7 @@ import io.temporal.api.workflowservice.v1.GetWorkflowExecutionHistoryRequest;
 import io.temporal.api.workflowservice.v1.GetWorkflowExecutionHistoryResponse;
 import io.temporal.client.WorkflowClient;
 import io.temporal.common.converter.DataConverterException;
+import io.temporal.internal.history.VersionMarkerUtils;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -65,6 +68,18 @@ public final class TemporalHistories implements RunHistories {
         orders,
         String.join("\n", workflowId, runId, child),
         () -> readOrder(workflowId, runId, child));
+  }
+
+  /** The rules that a run has recorded in its first task; the oldest if Temporal has none. */
+  int rules(RunReference run) {
+    return page(run.workflowId(), run.firstRunId(), PAGE_EVENTS, ByteString.EMPTY).stream()
+        .flatMap(page -> page.getHistory().getEventsList().stream())
+        .filter(event ->
+            RuleChange.MARKER.equals(
+                VersionMarkerUtils.tryGetChangeIdFromVersionMarkerEvent(event)))
+        .map(event -> VersionMarkerUtils.getVersion(event.getMarkerRecordedEventAttributes()))
+        .findFirst()
+        .orElse(RuleChange.FIRST);
   }
 
   private Optional<ExecutionStart> readBeginning(String workflowId, String runId) {

@@ -20,6 +20,7 @@ import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.protocol.doctor.ExpiryCheckup;
 import dev.tasuki.protocol.doctor.PluginsCheckup;
+import dev.tasuki.protocol.doctor.ProtectionsCheckup;
 import dev.tasuki.protocol.doctor.outbound.Ways;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.worker.doctor.StandbyParts;
@@ -94,7 +95,11 @@ final class WorkerCheckups {
             Stream.concat(
                     payloads.checkups(Locale.ENGLISH).stream(),
                     Stream.of(
-                        JournalCheckup.of(journal), protection.checkup(), ofTemporal, plugins))
+                        JournalCheckup.of(journal),
+                        protection.checkup(),
+                        new ProtectionsCheckup(configuration, Locale.ENGLISH),
+                        ofTemporal,
+                        plugins))
                 .toList(),
             WorkerCheckups::warn);
     Ways ways =

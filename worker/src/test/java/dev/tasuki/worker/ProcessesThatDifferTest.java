@@ -295,10 +295,7 @@ final class ProcessesThatDifferTest {
     assertNoticedAndCleared(
         "keys.verifying", with(both, "signing: { id: starter-1", "signing: { id: starter-2"), FILE);
     assertNoticedAndCleared("keys.history", FILE, with(FILE, "env:H1", "env:H2"));
-    assertNoticedAndCleared(
-        "keys.history",
-        with(FILE, "current: h1", "encrypt: true, current: h1"),
-        with(FILE, HISTORY, ""));
+    assertNoticedAndCleared("keys.history", FILE, with(FILE, HISTORY, ""));
     assertNoticedAndCleared(
         "keys.history.required-from",
         with(FILE, "current: h1", "required-from: 2026-01-01T00:00:00Z, current: h1"),
@@ -311,8 +308,8 @@ final class ProcessesThatDifferTest {
   }
 
   @Test
-  void keysThatAreSwitchedOnAndReplacedAsDocumentedRaiseNoAlarm() throws IOException {
-    List<String> steps = new ArrayList<>(List.of(with(FILE, HISTORY, ""), FILE));
+  void keysThatAreReplacedAsDocumentedRaiseNoAlarm() throws IOException {
+    List<String> steps = new ArrayList<>(List.of(FILE));
     steps.add(
         with(
             FILE,

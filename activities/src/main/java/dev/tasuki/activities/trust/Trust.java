@@ -1,11 +1,13 @@
 package dev.tasuki.activities.trust;
 
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.http.HttpRequest;
+import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.approval.GatePolicy;
@@ -29,6 +31,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -43,6 +46,7 @@ public final class Trust implements Credentials {
   private final ApprovalCheck approvals;
   private final TargetRule reachable;
   private final Optional<StandingCheck> standing;
+  private final Consumer<RunReference> installation;
 
   /** Checks that a run may act on a target; see {@link ReachableTargets#check}. */
   @FunctionalInterface
@@ -90,19 +94,27 @@ public final class Trust implements Credentials {
     this.approvals =
         new ApprovalCheck(verifier, policy, approvers, provenFrom, places, severities, clock);
     this.standing = Optional.empty();
+    this.installation = _ -> {};
   }
 
-  private Trust(Trust ordinary, StandingCheck standing) {
+  private Trust(
+      Trust ordinary, Optional<StandingCheck> standing, Consumer<RunReference> installation) {
     this.verifier = ordinary.verifier;
     this.reachable = ordinary.reachable;
     this.lineage = ordinary.lineage;
     this.approvals = ordinary.approvals;
-    this.standing = Optional.of(standing);
+    this.standing = standing;
+    this.installation = installation;
   }
 
   /** The same checks, which also accept standing approvals. */
   public Trust with(StandingCheck check) {
-    return new Trust(this, check);
+    return new Trust(this, Optional.of(check), installation);
+  }
+
+  /** The same checks, and one that is given the root of each run that would change a system. */
+  public Trust admitting(Consumer<RunReference> check) {
+    return new Trust(this, standing, check);
   }
 
   @Override
@@ -159,6 +171,9 @@ public final class Trust implements Credentials {
     if (call.mode() != Mode.EXECUTE) {
       throw new RunbookException(
           RunbookError.NOT_ALLOWED, Text.of("call.read-only", facts.action(), call.mode().word()));
+    }
+    if (facts.risk().lasts() && !Bookkeeping.is(facts.action())) {
+      installation.accept(lineage.root(caller).orElse(call.run()));
     }
     reachable.checkSystem(lineage.signed(caller), facts.action(), call.target(), call.input());
     ChangedBy changed = ChangedBy.of(call, verifier);

@@ -77,6 +77,9 @@ public final class KeysCommand extends CommandGroup {
         throw wrongUsage("cli.keys.id", name);
       }
       Path target = file.orElseGet(() -> Path.of(name + ".key")).toAbsolutePath().normalize();
+      if (journal && Files.exists(target) && showKeyInUse(target)) {
+        return ExitCode.DONE;
+      }
       if (Files.exists(target)) {
         throw new CliException(ExitCode.NO, text("cli.new.exists", target));
       }
@@ -105,6 +108,23 @@ public final class KeysCommand extends CommandGroup {
       terminal().print(text(reviewing ? "cli.keys.reviewing" : "cli.keys.done", target) + "\n\n");
       terminal().print(lines(name, target, keys.publicText()));
       return ExitCode.DONE;
+    }
+
+    /** False unless the file is the journal's key already, as it is after {@code tasuki setup}. */
+    private boolean showKeyInUse(Path target) {
+      Optional<String> publicKey =
+          found()
+              .map(terminal()::configuration)
+              .flatMap(TasukiConfiguration::journal)
+              .flatMap(settings ->
+                  settings
+                      .signing()
+                      .filter(key -> key.key().text().equals("file:" + target))
+                      .map(key -> settings.verifying().get(key.id())));
+      publicKey.ifPresent(key ->
+          terminal()
+              .print(text("cli.keys.in-use", target) + "\n" + text("cli.keys.public", key) + "\n"));
+      return publicKey.isPresent();
     }
 
     private void add(SettingsFile settings, KeyEntries key) throws IOException {
@@ -177,7 +197,7 @@ public final class KeysCommand extends CommandGroup {
   }
 
   /** What a starter's new key is to tasuki.yml. */
-  static String starterLines(String name, Path target, String publicText) {
+  private static String starterLines(String name, Path target, String publicText) {
     return """
     keys:
       signing: { id: %s, key: "file:%s" }
@@ -188,7 +208,7 @@ public final class KeysCommand extends CommandGroup {
   }
 
   /** What a new history key is to tasuki.yml, below {@code keys}. */
-  static String historyLines(String name, Path target) {
+  private static String historyLines(String name, Path target) {
     return """
     history:
       current: %1$s

@@ -4,8 +4,12 @@ import dev.tasuki.cli.ConfiguredCommand;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.settings.EditedYaml;
+import dev.tasuki.cli.settings.InstallationKeys;
 import dev.tasuki.cli.settings.SettingsFile;
 import dev.tasuki.cli.settings.WriteOption;
+import dev.tasuki.configuration.EvidenceSettings;
+import dev.tasuki.configuration.JournalSettings;
+import dev.tasuki.configuration.Protections;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.configuration.keys.Keys;
@@ -13,21 +17,15 @@ import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.PayloadCopy;
 import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.doctor.OperatorLines;
-import dev.tasuki.runs.signature.HistoryKey;
-import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.view.RunAttribute;
-import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,8 +34,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "setup",
     description = {
-      "Creates Temporal search attributes, a signing key and folders.",
-      "It adds what tasuki.yml needs, and changes nothing that exists."
+      "Creates the keys, the journal, the payload store and the search attribute in Temporal.",
+      "It adds what a new or an existing installation lacks, and replaces no key."
     })
 public final class SetupCommand extends ConfiguredCommand {
   private static final String HEAP = "96m";
@@ -47,6 +45,12 @@ public final class SetupCommand extends ConfiguredCommand {
       description = "Only prints the commands that prepare Temporal, for its administrator.")
   boolean print;
 
+  @Option(
+      names = "--values",
+      paramLabel = "FILE",
+      description = "Adds the keys to these values of the Helm chart, instead of tasuki.yml.")
+  Optional<Path> values = Optional.empty();
+
   @Mixin WriteOption write = new WriteOption();
 
   /** The created paths, kept to warn about their ownership if setup runs as root. */
@@ -54,13 +58,15 @@ public final class SetupCommand extends ConfiguredCommand {
 
   @Override
   public ExitCode execute() throws IOException {
+    if (values.isPresent()) {
+      return setUpChart(values.get());
+    }
     Path file = file();
     TasukiConfiguration configuration = terminal().configuration(file);
     if (print) {
       terminal().print(lines(new OperatorLines(configuration.temporal())));
       return ExitCode.DONE;
     }
-    key(file, configuration.keys());
     for (Path folder : configuration.runbooks()) {
       folder(folder, false);
     }
@@ -71,12 +77,28 @@ public final class SetupCommand extends ConfiguredCommand {
     } else if (store.isPresent()) {
       folder(store.get(), true);
     }
+    boolean complete = complete(file, configuration);
     if (!created.isEmpty() && DoctorText.ROOT.equals(System.getProperty("user.name"))) {
       tell("cli.setup.root", String.join(" ", created));
     }
+    // The embedded Temporal gets its search attribute when it starts, and may not be running.
     ExitCode temporal =
-        ApplicationCommand.exit(work(Program.NAMESPACE_SETUP, HEAP, List.of(file.toString())));
-    return copied ? temporal : ExitCode.NO;
+        configuration.temporal().database().isPresent()
+            ? ExitCode.DONE
+            : ApplicationCommand.exit(
+                work(Program.NAMESPACE_SETUP, HEAP, List.of(file.toString())));
+    return copied && complete ? temporal : ExitCode.NO;
+  }
+
+  private ExitCode setUpChart(Path file) throws IOException {
+    if (print || config != null || !write.isAllowed()) {
+      throw wrongUsage("cli.setup.values.alone");
+    }
+    if (!Files.isRegularFile(file)) {
+      throw wrongUsage("cli.setup.values.invalid", file);
+    }
+    new ChartSetup(this, file).run();
+    return ExitCode.DONE;
   }
 
   /** Whether the bucket has everything that the folder has. */
@@ -107,61 +129,92 @@ public final class SetupCommand extends ConfiguredCommand {
     return lines.toString();
   }
 
-  /**
-   * Creates a key only if the file names no keys at all. A worker's file has no signing key, and
-   * needs none.
-   */
-  private void key(Path file, Keys keys) throws IOException {
-    if (keys.signing().isPresent() || !keys.verifying().isEmpty()) {
-      tell("cli.setup.key.there");
-      return;
+  /** Adds or prints the keys and stores that the file lacks. False if the user has to act first. */
+  private boolean complete(Path file, TasukiConfiguration configuration) throws IOException {
+    Instant now = terminal().clock().instant();
+    Keys present = configuration.keys();
+    Optional<Text> missing = Protections.missing(configuration, now);
+    // New keys in a worker's file would differ from those of the starter.
+    boolean ofWorker = present.signing().isEmpty() && !present.verifying().isEmpty();
+    if (ofWorker || !Files.isWritable(file.resolveSibling(""))) {
+      if (missing.isPresent()) {
+        tell(ofWorker ? "cli.setup.worker" : "cli.setup.read-only", file);
+      } else {
+        tell("cli.setup.key.there", file);
+      }
+      return missing.isEmpty();
     }
-    Path folder = file.resolveSibling("secrets");
-    Path key = folder.resolve("starter.key");
-    Path lines = folder.resolve("starter.key.yml");
-    if (!Files.exists(key)) {
-      String id = "starter-" + LocalDate.ofInstant(terminal().clock().instant(), ZoneOffset.UTC);
-      SigningKeys made = SigningKeys.make(id);
-      SecretFile.folder(folder);
-      SecretFile.write(key, made.privateText());
-      Files.writeString(
-          lines, KeysCommand.starterLines(id, key, made.publicText()) + historyKey(folder));
-      created.add(folder.toString());
-      tell("cli.setup.key.made", key);
-    } else if (Files.exists(lines)) {
-      tell("cli.setup.key.unnamed", key);
-    } else {
-      tell("cli.setup.key.stranger", key);
-      return;
+    if (configuration.journal().isEmpty() && configuration.evidence().s3().isPresent()) {
+      tell("cli.setup.journal.where", file);
+      return false;
     }
     Optional<SettingsFile> settings = write.fileOf(this);
+    InstallationKeys keys = InstallationKeys.beside(file);
+    keys.complete(new EditedYaml(Files.readString(file)).tree(), now);
+    addStores(keys, file, configuration);
+    if (keys.isEmpty()) {
+      tell("cli.setup.key.there", file);
+      return true;
+    }
+    keys.files().values().stream()
+        .limit(1)
+        .forEach(key -> created.add(String.valueOf(key.getParent())));
     if (settings.isPresent()) {
-      Map<String, Object> entries =
-          Json.tree(new EditedYaml(Files.readString(lines)).tree().path("keys"));
-      settings.get().prepare(text -> withKeys(text, entries)).write();
-      tell("cli.setup.key.added", file);
-      return;
+      settings.get().prepare(keys::addTo).write();
+      tellAdded(keys, file);
+    } else {
+      tellKeys(keys);
+      tell("cli.setup.key.lines", file);
+      terminal().print("\n" + keys.addTo(new EditedYaml("")).text() + "\n");
     }
-    tell("cli.setup.key.lines", file);
-    terminal().print("\n" + Files.readString(lines) + "\n");
+    if (!present.verifying().isEmpty()) {
+      tell("cli.setup.restart");
+    }
+    return true;
   }
 
-  private static EditedYaml withKeys(EditedYaml settings, Map<String, Object> entries) {
-    EditedYaml all = settings;
-    for (Map.Entry<String, Object> entry : entries.entrySet()) {
-      all = all.putIfAbsent(List.of("keys", entry.getKey()), entry.getValue());
+  /** The folders come first, because a running server restarts as soon as its file names them. */
+  private void addStores(InstallationKeys keys, Path file, TasukiConfiguration configuration)
+      throws IOException {
+    Path payloads = configuration.evidence().folder().orElse(file.resolveSibling("data/evidence"));
+    if (configuration.evidence().equals(EvidenceSettings.NONE)) {
+      folder(payloads, true);
+      keys.put(List.of("evidence", "folder"), written(payloads, file));
     }
-    return all;
+    if (configuration.journal().isEmpty()) {
+      folder(payloads.resolveSibling("journal"), true);
+      keys.put(List.of("journal", "folder"), written(payloads.resolveSibling("journal"), file));
+      tell("cli.setup.folder.shared");
+    } else if (configuration.journal().get() instanceof JournalSettings journal
+        && journal.verifying().isEmpty()
+        && journal.location() instanceof JournalSettings.InFolder(Path place)) {
+      // Once a journal has a key, a missing folder may be a file system that is not mounted.
+      folder(place, true);
+    }
   }
 
-  /** Nothing runs yet, so proofs are required from the beginning. */
-  private String historyKey(Path folder) throws IOException {
-    Path key = folder.resolve("history.key");
-    if (!Files.exists(key)) {
-      SecretFile.write(key, HistoryKey.newText());
+  private static String written(Path folder, Path file) {
+    Path base = file.resolveSibling("");
+    return (folder.startsWith(base) ? base.relativize(folder) : folder).toString();
+  }
+
+  void tellAdded(InstallationKeys keys, Path file) throws IOException {
+    tellKeys(keys);
+    tell("cli.setup.key.added", file);
+  }
+
+  private void tellKeys(InstallationKeys keys) throws IOException {
+    keys.files()
+        .forEach((kind, key) ->
+            tell(
+                kind.equals(InstallationKeys.STARTER)
+                    ? "cli.setup.key.made"
+                    : "cli.setup.key.shared",
+                key));
+    if (keys.files().containsKey(InstallationKeys.JOURNAL)) {
+      tell("cli.setup.key.public", keys.publicKey(InstallationKeys.JOURNAL));
     }
-    Instant now = terminal().clock().instant().truncatedTo(ChronoUnit.SECONDS);
-    return KeysCommand.historyLines("history-1", key) + "    required-from: " + now + "\n";
+    keys.deadline().ifPresent(time -> tell("cli.setup.deadline", time));
   }
 
   private void folder(Path folder, boolean secret) throws IOException {
@@ -177,7 +230,7 @@ public final class SetupCommand extends ConfiguredCommand {
     }
   }
 
-  private void tell(String key, Object... arguments) {
+  void tell(String key, Object... arguments) {
     terminal().print(text(key, arguments) + "\n");
   }
 }

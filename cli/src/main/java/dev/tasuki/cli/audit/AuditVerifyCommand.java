@@ -33,7 +33,8 @@ final class AuditVerifyCommand extends JournalCommand {
   @Option(
       names = "--key",
       paramLabel = "PUBLIC",
-      description = "A public key of the journal. Other signers are rejected. Repeatable.")
+      description =
+          "A public key of the journal. Default: journal.verifying in tasuki.yml. Repeatable.")
   List<String> keys = new ArrayList<>();
 
   @Option(
@@ -70,7 +71,22 @@ final class AuditVerifyCommand extends JournalCommand {
         throw wrongUsage("cli.audit.pin", pin);
       }
     }
-    List<String> trusted = keys.isEmpty() ? keysOf(configuration) : keys;
+    List<String> trusted = trusted(keys, this);
+    ExitCode verified = verify(store, configuration, trusted);
+    return verified == ExitCode.DONE && knowsSigner(this, trusted) ? ExitCode.DONE : ExitCode.NO;
+  }
+
+  /** Says so if there is no key to compare with, since a forger signs with a key of their own. */
+  static boolean knowsSigner(TerminalCommand command, List<String> trusted) {
+    if (trusted.isEmpty()) {
+      command.terminal().complain(command.text("cli.audit.unverified"));
+    }
+    return !trusted.isEmpty();
+  }
+
+  private ExitCode verify(
+      JournalStore store, Optional<TasukiConfiguration> configuration, List<String> trusted)
+      throws IOException {
     JournalVerification.Result found =
         JournalVerification.of(
             copy.isEmpty()

@@ -2,9 +2,9 @@ package dev.tasuki.cli.audit;
 
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.CommandGroup;
+import dev.tasuki.cli.ConfiguredCommand;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
-import dev.tasuki.cli.OutputCommand;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
@@ -68,7 +68,8 @@ public final class EvidenceCommand extends CommandGroup {
             ExitCode.NO, text("cli.evidence.unwritten", file, CauseText.ofFile(e)), e);
       }
       terminal().print(text("cli.evidence.written", file) + "\n");
-      return check(this, bundle, keysOf(configuration), Output.text);
+      List<String> trusted = keysOf(configuration);
+      return tell(this, EvidenceCheck.of(bundle, trusted), trusted, Output.text);
     }
 
     private EvidenceBundle bundle(JournalStore journal, Optional<TasukiConfiguration> configuration)
@@ -90,8 +91,11 @@ public final class EvidenceCommand extends CommandGroup {
     }
   }
 
-  @Command(name = "verify", description = "Verifies an evidence bundle. Needs only the file.")
-  static final class Verify extends OutputCommand {
+  @Command(
+      name = "verify",
+      description =
+          "Verifies that an evidence bundle is intact, complete and signed by a trusted key.")
+  static final class Verify extends ConfiguredCommand {
     @Parameters(
         paramLabel = "FILE",
         descriptionKey = "evidence-file",
@@ -101,18 +105,36 @@ public final class EvidenceCommand extends CommandGroup {
     @Option(
         names = "--key",
         paramLabel = "PUBLIC",
-        description = "A public key of the journal. Other signers are rejected. Repeatable.")
+        description =
+            "A public key of the journal. Default: journal.verifying in tasuki.yml. Repeatable.")
     List<String> keys = new ArrayList<>();
+
+    @Option(
+        names = {"-o", "--output"},
+        paramLabel = "text|json",
+        description = "Output format. Default: text.")
+    Output output = Output.text;
 
     @Override
     public ExitCode execute() {
-      return check(this, EvidenceBundle.read(file), keys, output);
+      EvidenceBundle bundle = EvidenceBundle.read(file);
+      List<String> trusted = JournalCommand.trusted(keys, this);
+      EvidenceCheck found = EvidenceCheck.of(bundle, trusted);
+      if (tell(this, found, trusted, output) != ExitCode.DONE) {
+        return ExitCode.NO;
+      }
+      if (!found.whole()) {
+        terminal().complain(text("cli.evidence.unverified.part"));
+      }
+      return AuditVerifyCommand.knowsSigner(this, trusted) && found.whole()
+          ? ExitCode.DONE
+          : ExitCode.NO;
     }
   }
 
-  private static ExitCode check(
-      TerminalCommand command, EvidenceBundle bundle, List<String> keys, Output output) {
-    EvidenceCheck found = EvidenceCheck.of(bundle, keys);
+  /** Prints what was found, and fails only for a flaw. */
+  private static ExitCode tell(
+      TerminalCommand command, EvidenceCheck found, List<String> keys, Output output) {
     List<String> lines =
         new ArrayList<>(List.of(command.text("cli.audit.intact", found.entries(), found.head())));
     if (IncidentIds.whole(found.run()).isPresent()) {

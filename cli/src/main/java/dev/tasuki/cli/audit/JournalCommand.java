@@ -78,6 +78,11 @@ abstract class JournalCommand extends ConfiguredCommand {
                 ExitCode.WRONG_USAGE, text("cli.audit.incident", JournalEntry.line(written))));
   }
 
+  /** The given public keys, or else those of the tasuki.yml that the command finds. */
+  static List<String> trusted(List<String> given, ConfiguredCommand command) {
+    return given.isEmpty() ? keysOf(command.found().map(command.terminal()::configuration)) : given;
+  }
+
   static List<String> keysOf(Optional<TasukiConfiguration> configuration) {
     return configuration
         .flatMap(TasukiConfiguration::journal)

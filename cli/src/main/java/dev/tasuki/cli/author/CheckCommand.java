@@ -8,7 +8,9 @@ import dev.tasuki.cli.repository.AnnotationOptions;
 import dev.tasuki.cli.repository.ServerFiles;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
+import dev.tasuki.configuration.Protections;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.start.RefusedStarts;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.copy.CopyCheck;
@@ -160,6 +162,7 @@ public final class CheckCommand extends OutputCommand {
     problems.addAll(loaded.problems());
     loaded.configuration().ifPresent(read -> problems.addAll(read.ownActions().problems()));
     loaded.configuration().ifPresent(read -> problems.addAll(ServiceTiers.check(read.systems())));
+    loaded.configuration().flatMap(read -> unprotected(read, file)).ifPresent(problems::add);
     loaded
         .configuration()
         .ifPresent(read ->
@@ -170,6 +173,15 @@ public final class CheckCommand extends OutputCommand {
                     schedule
                         .gapAhead(terminal().clock().instant(), Place.ofFile(file.toString()))
                         .ifPresent(problems::add)));
+  }
+
+  /** A file without keys is no server's, or is yet to be set up. */
+  private Optional<Problem> unprotected(TasukiConfiguration read, Path file) {
+    Place place = Place.ofFile(file.toString());
+    return Protections.missing(read, terminal().clock().instant())
+        .filter(_ -> !read.keys().verifying().isEmpty())
+        .map(what -> Problem.warning(RunbookError.INSTALLATION_UNPROTECTED, place, what))
+        .map(warning -> warning.withHint(Protections.fix()));
   }
 
   private void file(Path file, Predicate<SourceText> wanted) {

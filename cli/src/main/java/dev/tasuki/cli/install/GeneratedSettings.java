@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.cli.settings.EditedYaml;
+import dev.tasuki.cli.settings.InstallationKeys;
 import dev.tasuki.cli.settings.SettingsFile;
 import dev.tasuki.configuration.secret.SecretReference;
 import java.io.IOException;
@@ -32,12 +33,13 @@ final class GeneratedSettings {
     FirstSecrets secrets = FirstSecrets.beside(settings.file(), settings.command().terminal());
     // The chart names this file, because it cannot render a random token that stays the same.
     var _ = secrets.token("alerts.main");
-    String keyed =
-        settings.edited(SettingsFile.GENERATED + Files.readString(source), secrets.entries(member));
-    if (!Files.exists(settings.file())) {
-      return keyed;
-    }
-    JsonNode earlier = new EditedYaml(Files.readString(settings.file())).tree();
+    JsonNode earlier =
+        new EditedYaml(Files.exists(settings.file()) ? Files.readString(settings.file()) : "")
+            .tree();
+    String keyless =
+        settings.edited(
+            SettingsFile.GENERATED + Files.readString(source), seed -> withTimeOf(earlier, seed));
+    String keyed = settings.edited(keyless, secrets.entries(keyless, member));
     Path token = secrets.folder().resolve(SlackConnectCommand.BOT_TOKEN);
     // Release 0.4.0 wrote the absolute path.
     List<String> connected =
@@ -62,6 +64,14 @@ final class GeneratedSettings {
           .terminal()
           .complain(command.text("cli.server.refused", source, String.valueOf(e.getMessage())));
     }
+  }
+
+  /** Replays depend on this time, so a source with keys of its own must not get a new one. */
+  private static EditedYaml withTimeOf(JsonNode earlier, EditedYaml seed) {
+    JsonNode time = earlier.at("/keys/history/required-from");
+    return time.isTextual() && seed.has(List.of("keys", "verifying"))
+        ? seed.putIfAbsent(InstallationKeys.REQUIRED_FROM, time.asText())
+        : seed;
   }
 
   /** What {@code tasuki slack connect} has added. The chart's values count over it. */

@@ -167,7 +167,8 @@ public final class InitCommand extends ConfiguredCommand {
 
   private void create(Path file, FirstSecrets secrets, String keyless, String member)
       throws IOException {
-    String settings = new SettingsFile(file, this).edited(keyless, secrets.entries(member));
+    String settings =
+        new SettingsFile(file, this).edited(keyless, secrets.entries(keyless, member));
     boolean isDefault = write(file, secrets, settings, member);
     if (!isDefault) {
       Path own = UserToken.beside(file);

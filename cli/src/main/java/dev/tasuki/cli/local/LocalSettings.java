@@ -52,9 +52,9 @@ record LocalSettings(RunFileCommand command, RunFolder folder) {
     for (String name : List.of("data/evidence", "data/journal", "logs")) {
       SecretFile.folder(folder.resolve(name));
     }
+    String keyless = generated(temporalPort);
     SecretFile.replace(
-        generatedFile(),
-        secrets().entries(MEMBER).apply(new EditedYaml(generated(temporalPort))).text());
+        generatedFile(), secrets().entries(keyless, MEMBER).apply(new EditedYaml(keyless)).text());
     SecretFile.replace(localFile(), Json.write(local));
     return local;
   }

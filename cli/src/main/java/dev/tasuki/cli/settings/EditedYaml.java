@@ -34,8 +34,13 @@ public record EditedYaml(String text) {
 
   /** With this value at the path, unless there is one. */
   public EditedYaml putIfAbsent(List<String> path, Object value) {
+    return has(path) ? this : put(path, value);
+  }
+
+  /** With this value at the path, in place of any other. */
+  public EditedYaml put(List<String> path, Object value) {
     JsonNode added = Json.mapper().valueToTree(value);
-    return has(path) ? this : edited(path, editor -> editor.set(added, Optional.empty()));
+    return edited(path, editor -> editor.set(added, Optional.empty()));
   }
 
   /** With this item in the list at the path, unless it is there. */

@@ -58,7 +58,7 @@ public record SettingsFile(Path file, TerminalCommand command) {
     check(text, true);
   }
 
-  boolean isWritable() {
+  public boolean isWritable() {
     return Files.isWritable(file) && Files.isWritable(file.resolveSibling(""));
   }
 

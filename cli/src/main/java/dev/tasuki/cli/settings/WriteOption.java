@@ -17,6 +17,11 @@ public final class WriteOption {
           "Edits tasuki.yml. This is the default at a terminal; otherwise the lines are printed.")
   Optional<Boolean> write = Optional.empty();
 
+  /** False after {@code --no-write}. */
+  public boolean isAllowed() {
+    return write.orElse(true);
+  }
+
   /** Empty if the lines are to be printed. */
   public Optional<SettingsFile> fileOf(ConfiguredCommand command) {
     if (write.orElse(false)) {

@@ -169,6 +169,10 @@ public enum RunbookError {
       "TSK352",
       REFUSED,
       "A run, a failed rollback, a cleanup item or a regulatory notification is still open."),
+  INSTALLATION_UNPROTECTED(
+      "TSK360",
+      REFUSED,
+      "A new run may change nothing until tasuki setup has added the journal, the payload store and the history key."),
   // Targets.
   TARGET_TRANSIENT(
       "TSK401", TRANSIENT, "The target failed temporarily; the request had no effect."),

@@ -7,6 +7,7 @@ import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.protocol.start.StartRules;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.RunbookDefinition;
@@ -41,6 +42,7 @@ final class WantedRuns {
 
   private final Runbooks runbooks;
   private final ConfiguredTargets targets;
+  private final StartRules rules;
   private final Allowances allowances;
   private final AlertTargets names;
   private final AlertPlaces places;
@@ -49,6 +51,7 @@ final class WantedRuns {
   WantedRuns(TasukiConfiguration configuration, Runbooks runbooks) {
     this.runbooks = runbooks;
     this.targets = new ConfiguredTargets(configuration);
+    this.rules = new StartRules(configuration);
     this.allowances = Allowances.of(configuration);
     this.names = new AlertTargets(configuration);
     this.places = new AlertPlaces(configuration);
@@ -185,7 +188,7 @@ final class WantedRuns {
     boolean executes =
         match.start() == TriggerStart.EXECUTE && integration.start().equals(Mode.EXECUTE.word());
     Optional<RunbookException> limited =
-        executes ? whyNotExecute(integration, id, target) : Optional.empty();
+        executes ? whyNotExecute(integration, runbook, target) : Optional.empty();
     Mode mode = executes && limited.isEmpty() ? Mode.EXECUTE : Mode.DIAGNOSE;
     // An alarm that is wired twice is one run, unless one way may start more than the other.
     String scope = alert.ofAws() ? "aws/" + integration.start() : integration.name();
@@ -269,9 +272,10 @@ final class WantedRuns {
   }
 
   private Optional<RunbookException> whyNotExecute(
-      Integration integration, String runbook, Target target) {
+      Integration integration, StartableRunbook runbook, Target target) {
     try {
-      allowances.check(asker(integration), Verb.EXECUTE, runbook, target);
+      allowances.check(asker(integration), Verb.EXECUTE, runbook.definition().id(), target);
+      rules.checkProtected(runbook.pin(), Mode.EXECUTE);
       return Optional.empty();
     } catch (RunbookException e) {
       return Optional.of(e);

@@ -15,6 +15,7 @@ import dev.tasuki.protocol.doctor.HistoryCheckup;
 import dev.tasuki.protocol.doctor.KeysCheckup;
 import dev.tasuki.protocol.doctor.PluginsCheckup;
 import dev.tasuki.protocol.doctor.PolicyCheckup;
+import dev.tasuki.protocol.doctor.ProtectionsCheckup;
 import dev.tasuki.protocol.doctor.RunbooksCheckup;
 import dev.tasuki.protocol.doctor.outbound.Ways;
 import dev.tasuki.starter.library.git.RemoteBranch;
@@ -66,6 +67,7 @@ public final class StarterDoctorApplication {
     List<Checkup> all = new ArrayList<>();
     all.add(new TemporalCheckup(new Namespace(temporal, configuration.temporal()), language));
     all.add(KeysCheckup.ofStarter(configuration.keys(), secrets, language));
+    all.add(new ProtectionsCheckup(configuration, language));
     all.add(new HistoryCheckup(configuration.keys(), secrets, language));
     PayloadStores payloads = PayloadStores.of(configuration, secrets);
     all.addAll(payloads.checkups(language));

@@ -11,6 +11,7 @@ import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.protocol.doctor.ExpiryCheckup;
 import dev.tasuki.protocol.doctor.PluginsCheckup;
+import dev.tasuki.protocol.doctor.ProtectionsCheckup;
 import dev.tasuki.protocol.doctor.outbound.Ways;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.starter.alert.heartbeat.AlertHeartbeats;
@@ -100,6 +101,7 @@ public final class Readiness implements AutoCloseable {
                     List.of(
                         JournalCheckup.of(journal),
                         protection.checkup(),
+                        new ProtectionsCheckup(configuration, Locale.ENGLISH),
                         PluginsCheckup.ofStarter(configuration, Locale.ENGLISH)),
                     expiries)
                 .<Checkup>flatMap(List::stream)

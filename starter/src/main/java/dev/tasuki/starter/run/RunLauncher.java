@@ -1,6 +1,7 @@
 package dev.tasuki.starter.run;
 
 import dev.tasuki.protocol.api.StartAnswer;
+import dev.tasuki.protocol.start.StartRules;
 import dev.tasuki.protocol.telemetry.LogFields;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
 public record RunLauncher(
     TemporalRuns temporal,
     SearchableNamespace namespace,
+    StartRules rules,
     LostRuns lost,
     FileUploads uploads,
     RunLinks links,
@@ -43,6 +45,7 @@ public record RunLauncher(
     RunbookDefinition definition = start.runbook().definition();
     SortedMap<String, Object> parameters = start.runbook().parameters(start.parameters());
     PinnedRunbook pinned = start.runbook().pin();
+    rules.checkProtected(pinned, start.mode());
     StartRecord record =
         new StartRecord(
             start.id(),

@@ -12,6 +12,7 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.FilesChecker;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.starter.StarterStores;
 import dev.tasuki.starter.run.ConfiguredTargets;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.SourceText;
@@ -62,7 +63,8 @@ final class NeededSystemsTest {
                 ssh: { hosts: [app-1], known-hosts: known_hosts }
                 identities: { look: { user: look, key: env:B, reads: true } }
                 runbooks: [care]
-            """);
+            """
+                + StarterStores.settings("none"));
     new ConfiguredTargets(
             ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow())
         .checkStart(runbook, target, mode);

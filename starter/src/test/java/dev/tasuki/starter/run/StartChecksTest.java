@@ -19,6 +19,7 @@ import dev.tasuki.runs.view.parts.RunResults;
 import dev.tasuki.runs.view.parts.StartDetails;
 import dev.tasuki.slack.run.FixReference;
 import dev.tasuki.slack.run.RunButtons;
+import dev.tasuki.starter.StarterStores;
 import dev.tasuki.starter.library.LibraryRunbooks;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -156,7 +157,8 @@ final class StartChecksTest {
             .formatted(cluster, rule);
     var read =
         ConfigurationReader.read(
-            Files.writeString(folder.resolve("tasuki.yml"), text), new TreeMap<>());
+            Files.writeString(folder.resolve("tasuki.yml"), text + StarterStores.settings("none")),
+            new TreeMap<>());
     return read.configuration().orElseThrow(() -> new AssertionError(read.text()));
   }
 

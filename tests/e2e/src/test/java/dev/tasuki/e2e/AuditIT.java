@@ -94,7 +94,7 @@ final class AuditIT {
 
     Path file = desk.resolve("run.zip");
     tasuki(0, "evidence", "export", run, "--config", sandbox.configuration(), "--out", file);
-    assertThat(tasuki(0, "evidence", "verify", file))
+    assertThat(tasuki(0, "evidence", "verify", file, "--config", sandbox.configuration()))
         .contains("from its start to its end", "decisions were signed");
     String entries =
         new String(

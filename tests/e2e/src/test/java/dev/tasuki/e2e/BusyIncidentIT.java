@@ -82,7 +82,7 @@ final class BusyIncidentIT {
   private final List<String> unproven = new CopyOnWriteArrayList<>();
   private final HistoryProtection protection =
       new HistoryProtection(
-          Optional.of(new HistoryKeys(key, List.of(key), Optional.of(Instant.EPOCH), true)),
+          Optional.of(new HistoryKeys(key, List.of(key), Optional.of(Instant.EPOCH))),
           Optional.empty(),
           InstantSource.system(),
           (_, why) -> unproven.add(String.valueOf(why.getMessage())));

@@ -71,7 +71,6 @@ final class CausesIT {
 
   @AutoClose private Sandbox sandbox;
   @AutoClose private Frontend temporal;
-  private String withoutKeys;
   private String terminated = "";
 
   @BeforeAll
@@ -90,14 +89,7 @@ final class CausesIT {
         yaml.replace(
             "start: execute }",
             "start: execute, heartbeat: { within: 5s, ping: \"file:%s\" } }".formatted(ping)));
-    withoutKeys = Files.readString(sandbox.configuration());
-    useKey("history-1");
     sandbox.startApplications();
-  }
-
-  private void useKey(String key) throws IOException {
-    String lines = HistoryLines.of(sandbox, Instant.EPOCH, true, key);
-    sandbox.configure(_ -> withoutKeys.replace("\nkeys:\n", "\nkeys:\n" + lines));
   }
 
   @Test
@@ -266,7 +258,7 @@ final class CausesIT {
         .ignoringFields("progress.notes")
         .isEqualTo(byWorker);
 
-    useKey("history-2");
+    HistoryLines.use(sandbox, Instant.EPOCH, "history-2");
     sandbox.startWorker();
     eventually(() -> api("runs/" + waiting), "TSK506", "history key");
     eventually(() -> worker("/health/ready"), "history-1", "which this process lacks");

@@ -97,7 +97,7 @@ final class FirstResponseIT {
               "http true, tcp true, tls false, dns timed out, sql 42, freeze sale, try node-replace, acknowledged true",
               "@ap-northeast-1.amazonses.com");
       try (Frontend temporal = new Frontend(sandbox)) {
-        assertThat(slack + temporal.history(run))
+        assertThat(slack + temporal.clearHistory(run))
             .contains("aws-secretsmanager/shop-probe")
             .doesNotContain(LocalPostgres.PASSWORD);
       }

@@ -66,7 +66,7 @@ final class FleetIT {
       assertThat(taro.show(run)).contains("1 skipped", "7 done", "skipped by taro: busy");
       try (Frontend temporal = new Frontend(sandbox)) {
         RunOutcome result =
-            temporal.client().newUntypedWorkflowStub(run).getResult(RunOutcome.class);
+            temporal.withKeys().newUntypedWorkflowStub(run).getResult(RunOutcome.class);
         assertThat(result.lastView().map(RunView::changeCount))
             .as("its page needs no replay")
             .contains(7);

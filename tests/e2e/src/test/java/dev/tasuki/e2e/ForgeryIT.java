@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.configuration.Protections;
+import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signature.SigningKeys;
@@ -20,6 +22,7 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.run.TaskQueues;
 import dev.tasuki.workflows.standing.StandingWorkflow;
@@ -32,24 +35,41 @@ import io.temporal.common.converter.EncodedValues;
 import io.temporal.worker.WorkerFactory;
 import io.temporal.workflow.DynamicWorkflow;
 import io.temporal.workflow.Workflow;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Straight at the Temporal frontend, as somebody who holds the namespace: whatever is forged there,
- * nothing changes at the fakes, and each attempt is on record.
+ * nothing changes at the fakes, and each attempt is on record. It is the day on which an upgraded
+ * installation does not require proofs yet, so that the signatures alone must hold.
  */
-@WithSandbox
 final class ForgeryIT {
   private static final String FOREIGN = "foreign";
 
-  private static ObjectNode tree(Payload payload) {
+  @AutoClose private static Sandbox sandbox;
+
+  @BeforeAll
+  static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
+    sandbox =
+        TestingTasuki.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder).withNodes(40));
+    HistoryLines.use(sandbox, Instant.now().plus(Protections.INTRODUCTION), "history-1");
+    sandbox.startApplications();
+  }
+
+  private static ObjectNode tree(Payload stored) {
+    Payload payload = ClearText.of(sandbox.configuration()).in(Payload.class, stored);
     return Json.read(payload.getData().toString(StandardCharsets.UTF_8), ObjectNode.class);
   }
 
@@ -61,7 +81,7 @@ final class ForgeryIT {
     return forged;
   }
 
-  private static void assertRecorded(Sandbox sandbox, String code, String run) {
+  private static void assertRecorded(String code, String run) {
     new WrittenBySandbox(sandbox).awaitLine("logs", code, run);
   }
 
@@ -85,12 +105,13 @@ final class ForgeryIT {
   private static String started(Frontend temporal, String id, JsonNode input) {
     start(temporal, id, input);
     Throwable end =
-        catchThrowable(() -> temporal.client().newUntypedWorkflowStub(id).getResult(Object.class));
+        catchThrowable(
+            () -> temporal.withKeys().newUntypedWorkflowStub(id).getResult(Object.class));
     return end == null || end.getCause() == null ? "" : String.valueOf(end.getCause().getMessage());
   }
 
   @Test
-  void aStartThatTheStarterDidNotSignChangesNothing(Sandbox sandbox) {
+  void aStartThatTheStarterDidNotSignChangesNothing() {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String genuine = recovery.alert();
     recovery.awaitApprovalRequest(genuine);
@@ -102,7 +123,7 @@ final class ForgeryIT {
       ((ObjectNode) parameters.at("/start/body")).put("workflowId", other);
       ((ObjectNode) parameters.at("/start/body/parameters")).put("patience", "6s");
       assertThat(started(temporal, other, parameters)).contains("TSK321");
-      assertRecorded(sandbox, "TSK321", other);
+      assertRecorded("TSK321", other);
 
       String mine = "node-replace:prod-a:forged" + UUID.randomUUID();
       ObjectNode definition = resigned(input, mine);
@@ -111,7 +132,7 @@ final class ForgeryIT {
 
       String known = "node-replace:prod-a:forged" + UUID.randomUUID();
       assertThat(started(temporal, known, resigned(input, known))).contains("TSK321");
-      assertRecorded(sandbox, "TSK321", known);
+      assertRecorded("TSK321", known);
     }
     recovery.assertUntouched();
     deny(recovery, genuine);
@@ -123,7 +144,7 @@ final class ForgeryIT {
   }
 
   @Test
-  void aForgedDecisionChangesNothingOnEitherWay(Sandbox sandbox) {
+  void aForgedDecisionChangesNothingOnEitherWay() {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
     OpenApproval request = recovery.awaitApprovalRequest(run).open().approvals().getFirst();
@@ -144,7 +165,7 @@ final class ForgeryIT {
       assertThat(noted.progress().notes()).anyMatch(note -> note.contains("TSK321"));
       assertThat(noted.open().approvals().getFirst().approved()).isEmpty();
     }
-    assertRecorded(sandbox, "TSK321", run);
+    assertRecorded("TSK321", run);
     recovery.assertUntouched();
     deny(recovery, run);
   }
@@ -177,7 +198,7 @@ final class ForgeryIT {
 
   /** The same start again is no forgery; but what was approved then is not approved now. */
   @Test
-  void anOldDecisionDoesNotCountForALaterRunOfTheSameId(Sandbox sandbox) {
+  void anOldDecisionDoesNotCountForALaterRunOfTheSameId() {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.begin();
     recovery.assertReplacedOnce(recovery.awaitEnd(run));
@@ -217,7 +238,7 @@ final class ForgeryIT {
   }
 
   @Test
-  void anActivityThatAForeignWorkflowSchedulesDoesNothing(Sandbox sandbox) {
+  void anActivityThatAForeignWorkflowSchedulesDoesNothing() {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.begin();
     recovery.assertReplacedOnce(recovery.awaitEnd(run));
@@ -225,7 +246,7 @@ final class ForgeryIT {
     int before = sandbox.kubernetes().effects().effects().size();
     try (Frontend temporal = new Frontend(sandbox)) {
       temporal.awaitClosed(run);
-      WorkerFactory workers = WorkerFactory.newInstance(temporal.client());
+      WorkerFactory workers = WorkerFactory.newInstance(temporal.withKeys());
       workers.newWorker(FOREIGN).registerWorkflowImplementationTypes(Thief.class);
       workers.start();
       ObjectNode call = tree(temporal.activityInput(run, "kubernetes.cordon"));
@@ -234,7 +255,7 @@ final class ForgeryIT {
       for (String id : new String[] {"thief-" + UUID.randomUUID(), run}) {
         WorkflowStub thief =
             temporal
-                .client()
+                .withKeys()
                 .newUntypedWorkflowStub(
                     "node-replace",
                     WorkflowOptions.newBuilder().setWorkflowId(id).setTaskQueue(FOREIGN).build());
@@ -242,7 +263,7 @@ final class ForgeryIT {
         Throwable end = catchThrowable(() -> thief.getResult(Object.class));
         assertThat(end).hasStackTraceContaining("TSK322");
         // The foreign worker shares the log, and writes the code there too.
-        assertRecorded(sandbox, "ActionActivity TSK322", id);
+        assertRecorded("ActionActivity TSK322", id);
       }
       workers.shutdownNow();
     }
@@ -250,7 +271,7 @@ final class ForgeryIT {
   }
 
   @Test
-  void aStandingApprovalIsNeitherPlantedNorRequestedNorGrantedWithoutTheStarter(Sandbox sandbox) {
+  void aStandingApprovalIsNeitherPlantedNorRequestedNorGrantedWithoutTheStarter() {
     Signer mine = SigningKeys.make("demo").signer();
     Person hanako = new Person("hanako", List.of("@sre-oncall"));
     StandingTerms terms =

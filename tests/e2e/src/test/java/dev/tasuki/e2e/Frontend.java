@@ -40,11 +40,13 @@ final class Frontend implements AutoCloseable {
   private final String namespace;
   private final WorkflowServiceStubs stubs;
   private final WorkflowClient client;
+  private final Path settings;
 
   Frontend(Sandbox sandbox) {
     this.binary = TestingTasuki.tools().fetch().temporal();
     this.address = sandbox.temporalAddress();
     this.namespace = sandbox.namespace();
+    this.settings = sandbox.configuration();
     this.stubs =
         WorkflowServiceStubs.newServiceStubs(
             WorkflowServiceStubsOptions.newBuilder()
@@ -62,6 +64,22 @@ final class Frontend implements AutoCloseable {
 
   WorkflowClient client() {
     return client;
+  }
+
+  /** A client that has the history keys, as a worker has. */
+  WorkflowClient withKeys() {
+    return WorkflowClient.newInstance(
+        stubs, clearText().protection().clientOptions().setNamespace(namespace).build());
+  }
+
+  ClearText clearText() {
+    return ClearText.of(settings);
+  }
+
+  /** With its values decrypted. */
+  List<HistoryEvent> clearHistory(String run) {
+    ClearText clear = clearText();
+    return history(run).stream().map(event -> clear.in(HistoryEvent.class, event)).toList();
   }
 
   /** {@code temporal …}, with JSON as its input. */
@@ -90,7 +108,7 @@ final class Frontend implements AutoCloseable {
 
   /** A run has told how it ended a moment before Temporal has it closed. */
   void awaitClosed(String run) {
-    var _ = client.newUntypedWorkflowStub(run).getResult(Object.class);
+    var _ = withKeys().newUntypedWorkflowStub(run).getResult(Object.class);
   }
 
   List<HistoryEvent> history(String run) {

@@ -11,24 +11,25 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 
 /** {@code keys.history} for a tasuki.yml of a test. */
 public final class HistoryLines {
   private HistoryLines() {}
 
   /**
-   * One line below {@code keys}.
+   * Gives a sandbox other keys, or another time from which proofs are required.
    *
    * @param ids of keys, which are made among the sandbox's secrets; the last is the current one
    */
-  public static String of(Sandbox sandbox, Instant requiredFrom, boolean encrypt, String... ids)
-      throws IOException {
-    return of(sandbox.folder().resolve("secrets"), requiredFrom, encrypt, ids);
+  public static void use(Sandbox sandbox, Instant requiredFrom, String... ids) throws IOException {
+    String line = of(sandbox.folder().resolve("secrets"), requiredFrom, ids);
+    sandbox.configure(
+        yaml -> yaml.replaceFirst("(?m)^  history: .*\n", Matcher.quoteReplacement(line)));
   }
 
-  /** The same with the keys in this folder. */
-  public static String of(Path folder, Instant requiredFrom, boolean encrypt, String... ids)
-      throws IOException {
+  /** One line below {@code keys}, with the keys in this folder. */
+  public static String of(Path folder, Instant requiredFrom, String... ids) throws IOException {
     List<Map<String, String>> known = new ArrayList<>();
     for (String id : ids) {
       Path file = folder.resolve(id);
@@ -39,7 +40,7 @@ public final class HistoryLines {
       }
       known.add(Map.of("id", id, "key", "file:" + file));
     }
-    return "  history: { current: %s, known: %s, required-from: \"%s\", encrypt: %s }\n"
-        .formatted(ids[ids.length - 1], Json.write(known), requiredFrom, encrypt);
+    return "  history: { current: %s, known: %s, required-from: \"%s\", encrypt: true }\n"
+        .formatted(ids[ids.length - 1], Json.write(known), requiredFrom);
   }
 }

@@ -88,7 +88,7 @@ final class MainJobIT {
     String configuration = sandbox.configuration().toString();
     var _ =
         tasuki("evidence", "export", run, "--config", configuration, "--out", evidence.toString());
-    assertThat(tasuki("evidence", "verify", evidence.toString()))
+    assertThat(tasuki("evidence", "verify", evidence.toString(), "--config", configuration))
         .contains("from its start to its end", "decisions were signed");
     assertThat(new String(EvidenceBundle.read(evidence).parts().get("entries.jsonl"), UTF_8))
         .containsPattern("\"kind\":\"intent\".*hanako.*" + asked.digest());

@@ -1,5 +1,6 @@
 package dev.tasuki.e2e;
 
+import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -62,7 +63,6 @@ final class ProvenHistoriesIT {
   @AutoClose private Frontend temporal;
   private WrittenBySandbox files;
   private Iterator<String> nodes;
-  private String configured;
 
   /** The node that no run is to touch. */
   private Recovery other;
@@ -73,7 +73,7 @@ final class ProvenHistoriesIT {
   private String editedDecision;
   private String editedStore;
   private Path stored;
-  private String storedText;
+  private byte[] storedBytes;
 
   /** On a busy machine, a run misses a heartbeat and repeats its attempt, so there may be two. */
   private List<String> genuineIntents;
@@ -82,13 +82,14 @@ final class ProvenHistoriesIT {
   void parkRunsAndWriteBehindTheirBacks(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
       throws Exception {
     prepare(folder);
-    useKeys(false, "history-1");
     sandbox.startAsProcess(Application.WORKER, Application.STARTER);
     honest = start();
     interpreted = start();
     editedAnswer = start();
     editedDecision = start();
+    List<Path> earlier = storedValues();
     editedStore = start();
+    stored = storedValues().stream().filter(not(earlier::contains)).findFirst().orElseThrow();
     Stream.of(honest, interpreted, editedAnswer, editedStore, editedDecision)
         .forEach(this::awaitParked);
     DecisionRequest approval = decision(honest, Verdict.APPROVE);
@@ -104,7 +105,7 @@ final class ProvenHistoriesIT {
     sandbox.killTemporal();
     writeToDatabase();
     sandbox.startTemporal();
-    useKeys(true, "history-1", "history-2");
+    HistoryLines.use(sandbox, Instant.EPOCH, "history-1", "history-2");
     sandbox.startApplications();
   }
 
@@ -124,22 +125,14 @@ final class ProvenHistoriesIT {
         OwnRunbook.install("two-nodes", folder, sandbox).resolve("two-nodes.yaml"),
         "summary: " + "A long story. ".repeat(5_000) + "\n",
         StandardOpenOption.APPEND);
-    configured =
-        Files.readString(sandbox.configuration())
-            .replace(
-                "  may:\n",
-                """
-                  may:
-                    - { verbs: [view], who: [hanako] }
-                    - { verbs: [view], who: [taro], runbooks: [node-replace] }
-                """);
-  }
-
-  private void useKeys(boolean encrypt, String... keys) throws IOException {
-    Files.writeString(
-        sandbox.configuration(),
-        configured.replace(
-            "\nkeys:\n", "\nkeys:\n" + HistoryLines.of(sandbox, Instant.EPOCH, encrypt, keys)));
+    sandbox.configure(yaml ->
+        yaml.replace(
+            "  may:\n",
+            """
+              may:
+                - { verbs: [view], who: [hanako] }
+                - { verbs: [view], who: [taro], runbooks: [node-replace] }
+            """));
   }
 
   private String start() {
@@ -207,21 +200,31 @@ final class ProvenHistoriesIT {
     assertThat(rows).isEqualTo(2);
   }
 
-  private void writeToPayloadStore() throws IOException {
-    String digest =
-        Json.read(temporal.startInput(editedStore).getData().toStringUtf8(), JsonNode.class)
-            .path("stored")
-            .asText()
-            .substring("sha256:".length());
-    stored = sandbox.folder().resolve("evidence").resolve(digest.substring(0, 2)).resolve(digest);
-    storedText = Files.readString(stored);
-    Files.writeString(
-        stored, storedText.replaceAll("\"node\":\"ip-[^\"]+", "\"node\":\"" + other.node()));
+  /** The starts, which are the only large values here. */
+  private List<Path> storedValues() throws IOException {
+    try (Stream<Path> files = Files.walk(sandbox.folder().resolve("evidence"), 2)) {
+      return files
+          .filter(file -> String.valueOf(file.getFileName()).matches("[0-9a-f]{64}"))
+          .filter(file -> file.toFile().length() > 65_536)
+          .toList();
+    }
   }
 
-  private static void replace(Payload.Builder value, String pattern, String by) {
-    value.setData(
-        ByteString.copyFromUtf8(value.getData().toStringUtf8().replaceFirst(pattern, by)));
+  private void writeToPayloadStore() throws IOException {
+    storedBytes = Files.readAllBytes(stored);
+    byte[] edited = storedBytes.clone();
+    edited[edited.length / 2] ^= 1;
+    Files.write(stored, edited);
+  }
+
+  /** Puts the edited clear text in place of the ciphertext, and keeps its proof. */
+  private void replace(Payload.Builder value, String pattern, String by) {
+    Payload clear = temporal.clearText().in(Payload.class, value.build());
+    String text = clear.getData().toStringUtf8();
+    String edited = text.replaceFirst(pattern, by);
+    if (!edited.equals(text)) {
+      value.putAllMetadata(clear.getMetadataMap()).setData(ByteString.copyFromUtf8(edited));
+    }
   }
 
   private void awaitEvents(String run, int count, String text) {
@@ -285,7 +288,7 @@ final class ProvenHistoriesIT {
     temporal.client().newUntypedWorkflowStub(editedStore).signal("wake");
     files.awaitLine("logs", "TSK506", "is not what was stored");
 
-    Files.writeString(stored, storedText);
+    Files.write(stored, storedBytes);
     other.approve(editedStore);
     assertDone(editedStore);
   }

@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -57,8 +56,6 @@ final class ReloadIT {
   @BeforeAll
   static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
     sandbox = Sandbox.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder));
-    String keys = HistoryLines.of(sandbox, Instant.EPOCH, true, "history-1");
-    sandbox.configure(yaml -> yaml.replace("\nkeys:\n", "\nkeys:\n" + keys));
     first = Files.readString(sandbox.configuration());
     sandbox.startApplications();
   }

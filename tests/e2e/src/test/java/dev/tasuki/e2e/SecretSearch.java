@@ -13,6 +13,7 @@ import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.values.json.Json;
+import io.temporal.api.workflowservice.v1.DescribeWorkflowExecutionResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +51,7 @@ public final class SecretSearch {
             temporal.client().listExecutions("").map(run -> run.getExecution().getWorkflowId())) {
       ids.distinct()
           // The text form of an event shows its payloads as they are, not encoded.
-          .forEach(id -> places.put("history " + id, temporal.history(id).toString()));
+          .forEach(id -> places.put("history " + id, temporal.clearHistory(id).toString()));
     }
     return places;
   }
@@ -65,11 +66,11 @@ public final class SecretSearch {
   /** The activities of a run that are under way, with their last heartbeats. */
   public static String pendingActivities(Sandbox sandbox, String run) {
     try (Frontend temporal = new Frontend(sandbox)) {
+      DescribeWorkflowExecutionResponse stored =
+          temporal.client().newUntypedWorkflowStub(run).describe().getRawDescription();
       return temporal
-          .client()
-          .newUntypedWorkflowStub(run)
-          .describe()
-          .getRawDescription()
+          .clearText()
+          .in(DescribeWorkflowExecutionResponse.class, stored)
           .getPendingActivitiesList()
           .toString();
     }

@@ -111,7 +111,7 @@ final class SystemsIT {
     StringBuilder all = new StringBuilder(Json.write(sandbox.slack().fake().messages()));
     all.append(SecretSearch.logs(sandbox));
     try (Frontend temporal = new Frontend(sandbox)) {
-      return all.append(temporal.history(run)).toString();
+      return all.append(temporal.clearHistory(run)).toString();
     }
   }
 }

@@ -115,8 +115,7 @@ final class UnattendedSandbox implements AutoCloseable {
                     "\nkeys:\n",
                     "\nkeys:\n  reviewing: [{ id: reviewer, public: \""
                         + reviewer.publicText()
-                        + "\" }]\n"
-                        + HistoryLines.of(sandbox, Instant.now(), true, "history-1"))
+                        + "\" }]\n")
                 .replace("  groups:\n", "  groups:\n    \"@dba\": []\n    \"@dev\": [jiro]\n")
                 .replace(
                     "  may:\n",

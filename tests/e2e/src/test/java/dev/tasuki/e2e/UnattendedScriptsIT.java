@@ -73,17 +73,15 @@ final class UnattendedScriptsIT {
     sandbox = TestingTasuki.prepare(folder.resolve("sandbox"));
     runbooks = OwnRunbook.runbooksIn(folder, sandbox);
     write("clean-up", ON_ALERT);
-    String keys = HistoryLines.of(sandbox, Instant.EPOCH, true, "history-1");
     sandbox.configure(yaml ->
-        yaml.replace("\nkeys:\n", "\nkeys:\n" + keys)
-                .replace(
-                    "\n  may:\n",
-                    """
+        yaml.replace(
+                "\n  may:\n",
+                """
 
-                      standing: [{ runbooks: [clean-up, nightly], targets: [prod-a] }]
-                      may:
-                        - { verbs: [execute], who: ["schedule:nightly"] }
-                    """)
+                  standing: [{ runbooks: [clean-up, nightly], targets: [prod-a] }]
+                  may:
+                    - { verbs: [execute], who: ["schedule:nightly"] }
+                """)
             + """
             storms: { runs-per-hour: 100, loop-after: 20 }
             runners:

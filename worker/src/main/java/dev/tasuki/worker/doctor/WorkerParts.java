@@ -51,6 +51,7 @@ import dev.tasuki.protocol.doctor.HistoryCheckup;
 import dev.tasuki.protocol.doctor.KeysCheckup;
 import dev.tasuki.protocol.doctor.LeftOut;
 import dev.tasuki.protocol.doctor.PluginsCheckup;
+import dev.tasuki.protocol.doctor.ProtectionsCheckup;
 import dev.tasuki.protocol.doctor.outbound.Ways;
 import dev.tasuki.protocol.policy.AllowAdvice;
 import dev.tasuki.protocol.policy.RoleSource;
@@ -129,6 +130,7 @@ final class WorkerParts implements AutoCloseable {
     List<Checkup> all = new ArrayList<>(ways.settings());
     all.add(new TemporalCheckup(new Namespace(temporal, configuration.temporal()), language));
     all.add(KeysCheckup.ofWorker(configuration.keys(), language));
+    all.add(new ProtectionsCheckup(configuration, language));
     all.add(new HistoryCheckup(configuration.keys(), secrets, language));
     PayloadStores payloads = PayloadStores.of(configuration, secrets);
     all.addAll(payloads.checkups(language));

@@ -105,11 +105,11 @@ final class PayloadProofs {
         json, List.of(proving, storing), /* encodeFailureAttributes= */ true);
   }
 
-  /** Unless it is encrypted, a failure keeps its messages where all of Temporal's tools look. */
+  /** A public failure keeps its messages where all of Temporal's tools look. */
   Failure failure(Throwable thrown, String workflow, Function<Failure, String> use, String call) {
     Failure plain = json.exceptionToFailure(thrown);
     Failure proven = writer(workflow, use.apply(plain), call).exceptionToFailure(thrown);
-    return keys.encrypt() && !PublicParts.isPublic(plain) ? proven : withMessages(proven, plain);
+    return PublicParts.isPublic(plain) ? withMessages(proven, plain) : proven;
   }
 
   private static Failure withMessages(Failure proven, Failure plain) {

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Encrypts a value together with its metadata, where {@code keys.history} says so.
+ * Encrypts a value together with its metadata.
  *
  * @param keys absent where none are configured: what is encrypted then has to wait
  * @param unknown is told the name of each key that a value needs and that is not among them
@@ -72,7 +72,7 @@ public record PayloadEncryption(Optional<HistoryKeys> keys, Consumer<String> unk
   }
 
   private Payload encryptedBy(BiFunction<HistoryKey, byte[], byte[]> how, Payload value) {
-    if (keys.filter(HistoryKeys::encrypt).isEmpty()) {
+    if (keys.isEmpty()) {
       return value;
     }
     HistoryKey key = keys.get().current();

@@ -19,7 +19,7 @@ final class RunRules {
   static int recorded() {
     // A replay accepts any number here, so that the refusal can name it.
     int most = WorkflowUnsafe.isReplaying() ? Integer.MAX_VALUE : RuleChange.LATEST;
-    int rules = Workflow.getVersion("tasuki-semantics", RuleChange.FIRST, most);
+    int rules = Workflow.getVersion(RuleChange.MARKER, RuleChange.FIRST, most);
     requireKnown(rules);
     return rules;
   }

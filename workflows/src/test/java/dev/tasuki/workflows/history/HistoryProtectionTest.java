@@ -34,8 +34,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class HistoryProtectionTest {
   private static final Instant NOW = Instant.parse("2026-11-22T09:00:00Z");
@@ -46,16 +44,16 @@ final class HistoryProtectionTest {
 
   private Optional<PayloadStore> store = Optional.empty();
 
-  private HistoryProtection protection(boolean encrypt, HistoryKey... keys) {
+  private HistoryProtection protection(HistoryKey... keys) {
     return new HistoryProtection(
-        Optional.of(new HistoryKeys(keys[0], List.of(keys), Optional.of(Instant.EPOCH), encrypt)),
+        Optional.of(new HistoryKeys(keys[0], List.of(keys), Optional.of(Instant.EPOCH))),
         store,
         InstantSource.fixed(NOW),
         (_, _) -> {});
   }
 
-  private DataConverter data(String workflow, boolean encrypt, HistoryKey... keys) {
-    return protection(encrypt, keys)
+  private DataConverter data(String workflow, HistoryKey... keys) {
+    return protection(keys)
         .clientOptions()
         .build()
         .getDataConverter()
@@ -74,14 +72,13 @@ final class HistoryProtectionTest {
     assertThatThrownBy(() -> read(data, value)).isInstanceOf(UnprovenValue.class);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aValueCountsOnlyUnchangedAndInItsOwnWorkflow(boolean encrypt) {
-    DataConverter data = data("a", encrypt, OLD);
+  @Test
+  void aValueCountsOnlyUnchangedAndInItsOwnWorkflow() {
+    DataConverter data = data("a", OLD);
     Payload value = data.toPayload("node-1").orElseThrow();
     assertThat(read(data, value)).isEqualTo("node-1");
 
-    assertUnproven(data("a:child", encrypt, OLD), value);
+    assertUnproven(data("a:child", OLD), value);
     assertUnproven(
         data, value.toBuilder().setData(data.toPayload("node-2").orElseThrow().getData()).build());
     for (String name : value.getMetadataMap().keySet()) {
@@ -95,7 +92,7 @@ final class HistoryProtectionTest {
 
   @Test
   void aSummaryHasAPublicFormOnlyDuringItsStart() {
-    DataConverter data = data("a", true, OLD);
+    DataConverter data = data("a", OLD);
     Payloads sent =
         PublicParts.showing(
             Map.of("Refund of shop", "refund"),
@@ -120,7 +117,7 @@ final class HistoryProtectionTest {
                 .getCurrentDetails())
         .isEqualTo("`refund` · waiting");
     assertThat(ofRun.toString()).doesNotContain("a reason");
-    assertThat(protection(true, OLD).hidden(ofRun).orElseThrow().open().get().toString())
+    assertThat(protection(OLD).hidden(ofRun).orElseThrow().open().get().toString())
         .contains("a reason");
     assertThat(currentDetails("tasuki-lock", details).toString()).doesNotContain("waiting");
   }
@@ -130,12 +127,12 @@ final class HistoryProtectionTest {
     WorkflowMetadata.Builder whole = WorkflowMetadata.newBuilder().setCurrentDetails(details);
     whole.getDefinitionBuilder().setType(type);
     Payload plain = DefaultDataConverter.STANDARD_INSTANCE.toPayload(whole.build()).orElseThrow();
-    return data("a", true, OLD).toPayloads(new RawValue(plain)).orElseThrow().getPayloads(0);
+    return data("a", OLD).toPayloads(new RawValue(plain)).orElseThrow().getPayloads(0);
   }
 
   @Test
   void ofAllFailuresOnlyTheRefusalOfAForeignStartIsReadWithoutTheKey() {
-    DataConverter data = data("a", true, OLD);
+    DataConverter data = data("a", OLD);
     Function<Text, String> shown =
         why ->
             data.exceptionToFailure(InWorkflow.refusal(RunbookError.USAGE_WRONG, why)).getMessage();
@@ -146,18 +143,11 @@ final class HistoryProtectionTest {
   }
 
   @Test
-  void aProcessWithoutKeysReadsWhatIsOnlyProven() {
-    assertThat(read(TasukiData.converter(), data("a", false, OLD).toPayload("x").orElseThrow()))
-        .isEqualTo("x");
-  }
-
-  @Test
   void aKeyThatIsMissingOrAnotherIsFailureAndNoForgery() {
-    Payload value = data("a", true, OLD).toPayload("x").orElseThrow();
+    Payload value = data("a", OLD).toPayload("x").orElseThrow();
     HistoryKey sameId = new HistoryKey("old", HistoryKey.newText(), Optional.empty());
 
-    for (DataConverter data :
-        List.of(TasukiData.converter(), data("a", true, NEW), data("a", true, sameId))) {
+    for (DataConverter data : List.of(TasukiData.converter(), data("a", NEW), data("a", sameId))) {
       assertThatThrownBy(() -> read(data, value))
           .hasMessageContaining(OLD.name())
           .isInstanceOfSatisfying(
@@ -168,7 +158,7 @@ final class HistoryProtectionTest {
 
   @Test
   void aProcessReportsAKeyThatItLacksUntilNothingHasNeededItForAWhile() {
-    Payload value = data("a", true, OLD).toPayload("x").orElseThrow();
+    Payload value = data("a", OLD).toPayload("x").orElseThrow();
     Instant[] now = {NOW};
     HistoryProtection keyless =
         new HistoryProtection(Optional.empty(), store, () -> now[0], (_, _) -> {});
@@ -184,13 +174,13 @@ final class HistoryProtectionTest {
 
   @Test
   void anEarlierKeyProvesUntilItIsRetiredAndDecryptsForEver() {
-    Payload value = data("a", true, OLD).toPayload("x").orElseThrow();
+    Payload value = data("a", OLD).toPayload("x").orElseThrow();
     HistoryKey retired = new HistoryKey("old", SECRET, Optional.of(NOW));
 
-    assertThat(read(data("a", false, NEW, OLD), value)).isEqualTo("x");
-    assertUnproven(data("a", true, NEW, retired), value);
+    assertThat(read(data("a", NEW, OLD), value)).isEqualTo("x");
+    assertUnproven(data("a", NEW, retired), value);
     assertThat(
-            protection(true, NEW, retired)
+            protection(NEW, retired)
                 .hidden(value)
                 .orElseThrow()
                 .open()
@@ -202,15 +192,13 @@ final class HistoryProtectionTest {
 
   @Test
   void ciphertextCannotBeReadInTheNameOfAnotherWorkflow() {
-    Payload value = data("a", true, OLD).toPayload("x").orElseThrow();
+    Payload value = data("a", OLD).toPayload("x").orElseThrow();
     Payload relabelled =
-        data("b", true, OLD).toPayload("y").orElseThrow().toBuilder()
-            .setData(value.getData())
-            .build();
+        data("b", OLD).toPayload("y").orElseThrow().toBuilder().setData(value.getData()).build();
 
-    assertThat(protection(true, OLD).hidden(relabelled)).isEmpty();
+    assertThat(protection(OLD).hidden(relabelled)).isEmpty();
     for (Payload memo : List.of(value, relabelled)) {
-      assertThatThrownBy(() -> data("b", true, OLD).fromPayload(memo, String.class, String.class))
+      assertThatThrownBy(() -> data("b", OLD).fromPayload(memo, String.class, String.class))
           .isInstanceOf(DataConverterException.class);
     }
   }
@@ -219,11 +207,11 @@ final class HistoryProtectionTest {
   void aLargeValueIsStoredEncryptedAndOnce(@TempDir Path folder) throws IOException {
     store = Optional.of(new PayloadFolder(folder));
     String large = "customer ".repeat(10_000);
-    var _ = data("a", true, OLD).toPayload(large);
-    Payload value = data("a", true, OLD).toPayload(large).orElseThrow();
+    var _ = data("a", OLD).toPayload(large);
+    Payload value = data("a", OLD).toPayload(large).orElseThrow();
 
     assertThat(value.getSerializedSize()).isLessThan(1_000);
-    assertThat(read(data("a", true, NEW, OLD), value)).isEqualTo(large);
+    assertThat(read(data("a", NEW, OLD), value)).isEqualTo(large);
     try (Stream<Path> files = Files.walk(folder)) {
       assertThat(files.filter(Files::isRegularFile))
           .singleElement()

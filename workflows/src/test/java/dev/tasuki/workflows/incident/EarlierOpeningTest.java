@@ -18,7 +18,7 @@ final class EarlierOpeningTest {
   @Test
   void theJournalsNumberMayBeMissingAlsoWhereProofsAreRequired() {
     HistoryKey key = new HistoryKey("history-1", HistoryKey.newText(), Optional.empty());
-    HistoryKeys keys = new HistoryKeys(key, List.of(key), Optional.of(Instant.EPOCH), true);
+    HistoryKeys keys = new HistoryKeys(key, List.of(key), Optional.of(Instant.EPOCH));
     DataConverter data =
         new HistoryProtection(
                 Optional.of(keys), Optional.empty(), InstantSource.system(), (_, _) -> {})

@@ -70,7 +70,7 @@ final class ProvenRunsTest extends OnTestServer {
   private TestWorkflowEnvironment requiredFrom(Instant time) {
     HistoryProtection protection =
         new HistoryProtection(
-            Optional.of(new HistoryKeys(KEY, List.of(KEY), Optional.of(time), true)),
+            Optional.of(new HistoryKeys(KEY, List.of(KEY), Optional.of(time))),
             Optional.empty(),
             InstantSource.fixed(BEGIN),
             (_, why) -> refused.add(String.valueOf(why.getMessage()).split("\"", -1)[1]));

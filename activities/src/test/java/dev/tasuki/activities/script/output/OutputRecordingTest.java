@@ -247,7 +247,7 @@ final class OutputRecordingTest {
 
   private ScriptRecorder worker() {
     PayloadFolder store = new PayloadFolder(folder);
-    HistoryKeys keys = new HistoryKeys(KEY, List.of(KEY), Optional.empty(), false);
+    HistoryKeys keys = new HistoryKeys(KEY, List.of(KEY), Optional.empty());
     return new ScriptRecorder(
         Optional.of(store),
         Journal.NONE,

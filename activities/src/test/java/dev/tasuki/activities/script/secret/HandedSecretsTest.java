@@ -71,6 +71,6 @@ final class HandedSecretsTest {
   private HandedSecrets worker(HistoryKey... keys) {
     return new HandedSecrets(
         Optional.of(new PayloadFolder(folder)),
-        Optional.of(new HistoryKeys(keys[0], List.of(keys), Optional.empty(), false)));
+        Optional.of(new HistoryKeys(keys[0], List.of(keys), Optional.empty())));
   }
 }

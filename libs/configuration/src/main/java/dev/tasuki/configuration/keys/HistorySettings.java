@@ -13,8 +13,7 @@ import java.util.Optional;
  *
  * @param current id of one of {@code known}
  */
-public record HistorySettings(
-    String current, List<Known> known, Optional<Instant> requiredFrom, boolean encrypt) {
+public record HistorySettings(String current, List<Known> known, Optional<Instant> requiredFrom) {
   public HistorySettings {
     known = List.copyOf(known);
   }
@@ -33,6 +32,6 @@ public record HistorySettings(
             .map(one -> new HistoryKey(one.id(), secrets.find(one.key()), one.retiredFrom()))
             .toList();
     int index = known.stream().map(Known::id).toList().indexOf(current);
-    return new HistoryKeys(keys.get(index), keys, requiredFrom, encrypt);
+    return new HistoryKeys(keys.get(index), keys, requiredFrom);
   }
 }

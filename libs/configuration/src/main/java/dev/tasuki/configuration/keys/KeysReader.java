@@ -5,10 +5,12 @@ import dev.tasuki.configuration.binding.Binder.ValueForm;
 import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.keys.Keys.Signing;
 import dev.tasuki.configuration.secret.SecretReference;
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signature.KeyText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
+import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.util.List;
 import java.util.Optional;
@@ -52,11 +54,17 @@ public final class KeysReader {
           Text.of("keys.current-unusable", current.get()),
           Text.of("keys.current-unusable.hint"));
     }
+    // A warning and no error, so that the open runs of an earlier release go on.
+    if (!in.yaml().word("encrypt", ValueForms.BOOLEANS).orElse(true)) {
+      Place place = in.yaml().keyPlace("encrypt");
+      in.yaml()
+          .problems()
+          .add(
+              Problem.warning(
+                  RunbookError.CONFIGURATION_INVALID, place, Text.of("keys.always-encrypts")));
+    }
     return new HistorySettings(
-        current.orElse(""),
-        known,
-        in.value("required-from", ValueForms::instant),
-        in.yaml().word("encrypt", ValueForms.BOOLEANS).orElse(false));
+        current.orElse(""), known, in.value("required-from", ValueForms::instant));
   }
 
   private static HistorySettings.Known historyKey(Binder in, SortedSet<String> ids) {

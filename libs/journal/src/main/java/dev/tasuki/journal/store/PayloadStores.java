@@ -68,9 +68,7 @@ public final class PayloadStores implements AutoCloseable {
   /** One for each place. */
   public List<Checkup> checkups(Locale language) {
     List<Checkup> all = new ArrayList<>();
-    if (folder.isPresent() || bucket.isEmpty()) {
-      all.add(new PayloadCheckup(folder, language));
-    }
+    folder.ifPresent(at -> all.add(new PayloadCheckup(at, language)));
     bucket.ifPresent(s3 -> all.add(new BucketCheckup(s3, InstantSource.system(), language)));
     return all;
   }

@@ -8,8 +8,9 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
-/** Whether the history keys can be read, and proofs are required. */
+/** Whether the history keys can be read. */
 public record HistoryCheckup(Keys keys, Secrets secrets, Locale language) implements Checkup {
   @Override
   public String part() {
@@ -24,11 +25,10 @@ public record HistoryCheckup(Keys keys, Secrets secrets, Locale language) implem
   @Override
   public List<Diagnosis> look() {
     try {
-      return List.of(
-          keys.history()
-              .map(written -> diagnosis(written.resolve(secrets), language))
-              .orElseGet(
-                  () -> Diagnosis.leftOut(part(), Text.of("checkup.history.none").in(language))));
+      return keys.history().stream()
+          .map(written -> written.resolve(secrets))
+          .flatMap(this::good)
+          .toList();
     } catch (RunbookException e) {
       return List.of(
           Diagnosis.broken(
@@ -38,22 +38,10 @@ public record HistoryCheckup(Keys keys, Secrets secrets, Locale language) implem
     }
   }
 
-  private Diagnosis diagnosis(HistoryKeys found, Locale language) {
-    String key = found.current().name();
-    return found
-        .requiredFrom()
-        .map(from ->
-            Diagnosis.good(
-                part(),
-                Text.of(
-                        found.encrypt() ? "checkup.history.encrypts" : "checkup.history.proves",
-                        key,
-                        from)
-                    .in(language)))
-        .orElseGet(() ->
-            Diagnosis.degraded(
-                part(),
-                Text.of("checkup.history.optional", key).in(language),
-                Text.of("checkup.history.optional.fix").in(language)));
+  /** What is missing is reported by {@link ProtectionsCheckup}. */
+  private Stream<Diagnosis> good(HistoryKeys found) {
+    return found.requiredFrom().stream()
+        .map(from -> Text.of("checkup.history.encrypts", found.current().name(), from))
+        .map(text -> Diagnosis.good(part(), text.in(language)));
   }
 }

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 
@@ -26,18 +25,17 @@ public final class PayloadCheckup implements Checkup {
   /** The size from which a value goes to the store. */
   private static final int PROBE_BYTES = 64 * 1024;
 
-  private final Optional<Path> folder;
+  private final Path folder;
   private final Locale language;
   private final String user;
   private final Function<Path, String> writer;
   private volatile boolean seen;
 
-  public PayloadCheckup(Optional<Path> folder, Locale language) {
+  public PayloadCheckup(Path folder, Locale language) {
     this(folder, language, FileUser.name(), FileUser::in);
   }
 
-  PayloadCheckup(
-      Optional<Path> folder, Locale language, String user, Function<Path, String> writer) {
+  PayloadCheckup(Path folder, Locale language, String user, Function<Path, String> writer) {
     this.folder = folder;
     this.language = language;
     this.user = user;
@@ -56,10 +54,7 @@ public final class PayloadCheckup implements Checkup {
 
   @Override
   public List<Diagnosis> look() {
-    return List.of(
-        folder
-            .map(this::look)
-            .orElseGet(() -> Diagnosis.leftOut(PART, Text.of("checkup.store.none").in(language))));
+    return List.of(look(folder));
   }
 
   private Diagnosis look(Path at) {

@@ -1,10 +1,12 @@
 package dev.tasuki.protocol.start;
 
+import dev.tasuki.configuration.Protections;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.configuration.runner.LocalRunner;
 import dev.tasuki.configuration.runner.Runner;
+import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.policy.Allowances;
@@ -12,8 +14,10 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.safety.DraftReviewed;
 import dev.tasuki.runbook.definition.Schedule;
+import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.TriggerStart;
 import dev.tasuki.runbook.outline.ExecutedDrafts;
+import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.runner.RunnerCall;
 import dev.tasuki.runbook.runner.RunnerCalls;
@@ -25,13 +29,37 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** The rules of a start that depend only on the runbook, its target and tasuki.yml. */
 public record StartRules(TasukiConfiguration configuration) {
   /** Checks a start that a user or an alert asks for. */
   public void checkStart(PinnedRunbook runbook, Target target, Mode mode) {
+    checkProtected(runbook, mode);
     checkReviewed(runbook, mode);
     checkSystems(runbook, target, mode);
+  }
+
+  /**
+   * Checks that a run which may change a system has the installation's {@link Protections}. One
+   * that only reads or notifies needs none.
+   *
+   * @throws RunbookException {@code INSTALLATION_UNPROTECTED}
+   */
+  public void checkProtected(PinnedRunbook runbook, Mode mode) {
+    Optional<RunbookException> refusal = Protections.refusal(configuration, Instant.now());
+    if (refusal.isPresent() && mode == Mode.EXECUTE && changesSystem(runbook)) {
+      throw refusal.get();
+    }
+  }
+
+  private static boolean changesSystem(PinnedRunbook runbook) {
+    return Stream.concat(Stream.of(runbook.definition()), runbook.runbooks().values().stream())
+        .flatMap(definition -> Outline.of(definition).placedSteps().stream())
+        .anyMatch(placed ->
+            placed.step() instanceof Step.Action call
+                && !Bookkeeping.is(call.action())
+                && runbook.facts(call.action(), call.with()).risk().lasts());
   }
 
   /**

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,7 +29,7 @@ final class PartsTest {
   }
 
   private Diagnosis store(Path at, String user) {
-    return new PayloadCheckup(Optional.of(at), Locale.ENGLISH, user, _ -> user).look().getFirst();
+    return new PayloadCheckup(at, Locale.ENGLISH, user, _ -> user).look().getFirst();
   }
 
   @Test
@@ -51,7 +50,7 @@ final class PartsTest {
   @Test
   void aPayloadStoreThatWasThereAndIsGoneKeepsEverybodyFromWorking() throws IOException {
     Path at = Files.createDirectory(folder.resolve("evidence"));
-    PayloadCheckup checkup = new PayloadCheckup(Optional.of(at), Locale.ENGLISH);
+    PayloadCheckup checkup = new PayloadCheckup(at, Locale.ENGLISH);
     assertThat(checkup.look().getFirst().wrong()).isFalse();
     Files.move(at, folder.resolve("unmounted"));
     assertThat(checkup.look().getFirst().condition()).isEqualTo(Condition.BROKEN);
@@ -59,8 +58,7 @@ final class PartsTest {
 
   @Test
   void aPayloadStoreThatGivesAllFilesOneOwnerIsGoodForAnyUser() {
-    PayloadCheckup checkup =
-        new PayloadCheckup(Optional.of(folder), Locale.ENGLISH, "10001", FileUser::in);
+    PayloadCheckup checkup = new PayloadCheckup(folder, Locale.ENGLISH, "10001", FileUser::in);
     assertThat(checkup.look().getFirst().wrong()).isFalse();
     assertThat(folder).isDirectoryNotContaining("glob:**.part");
   }

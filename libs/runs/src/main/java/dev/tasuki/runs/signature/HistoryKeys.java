@@ -7,13 +7,13 @@ import java.util.Optional;
 /**
  * What protects the values that Temporal keeps.
  *
- * @param current protects what is written now
+ * @param current proves and encrypts what is written now
  * @param known read what was written; {@code current} is one of them
- * @param requiredFrom from then on what has no proof is refused; absent: never
- * @param encrypt whether what is written now is encrypted, besides being proven
+ * @param requiredFrom from then on what has no proof is refused; absent in the settings of an
+ *     earlier release that never required proofs
  */
 public record HistoryKeys(
-    HistoryKey current, List<HistoryKey> known, Optional<Instant> requiredFrom, boolean encrypt) {
+    HistoryKey current, List<HistoryKey> known, Optional<Instant> requiredFrom) {
   public HistoryKeys {
     known = List.copyOf(known);
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.e2e.Cli;
-import dev.tasuki.e2e.HistoryLines;
 import dev.tasuki.e2e.Recovery;
 import dev.tasuki.e2e.StandingApi;
 import dev.tasuki.e2e.fixture.TestingTasuki;
@@ -98,10 +97,8 @@ final class StandingFrontEndsIT {
     Files.writeString(
         runbooks.resolve("nightly.yaml"), NIGHTLY.replace("HOUR", Integer.toString(distantHour)));
     sandbox = TestingTasuki.prepare(folder.resolve("sandbox"));
-    String history = HistoryLines.of(sandbox, Instant.EPOCH, false, "history-1");
     sandbox.configure(yaml ->
         yaml.replace("runbooks: []", "runbooks: [" + Json.write(runbooks.toString()) + "]")
-                .replace("\nkeys:\n", "\nkeys:\n" + history)
                 .replace("\n  members:\n", "\n  members:\n    mei: { " + tokens(MEI) + " }\n")
                 .replace("[hanako, taro]", "[hanako, taro, mei]")
                 .replaceFirst("(?m)^shipped: .*", "shipped: [pod-crashloop-recover]")

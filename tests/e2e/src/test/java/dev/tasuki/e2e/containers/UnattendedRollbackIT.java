@@ -3,8 +3,6 @@ package dev.tasuki.e2e.containers;
 import static dev.tasuki.e2e.documents.ShownConfiguration.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.e2e.HistoryLines;
 import dev.tasuki.e2e.Recovery;
 import dev.tasuki.e2e.StandingApi;
 import dev.tasuki.e2e.fixture.TestingTasuki;
@@ -48,9 +46,7 @@ final class UnattendedRollbackIT {
             TestingTasuki::prepare, NeedsContainers.sandboxOptions(folder), false)) {
       Sandbox sandbox = tasuki.sandbox();
       sandbox.aws().play(Situation.defaults("/aws").toPrettyString());
-      ObjectNode keys = yaml(HistoryLines.of(sandbox, Instant.EPOCH, true, "history-1"));
       tasuki.adjust(settings -> {
-        settings.withObject("/keys").setAll(keys);
         settings
             .withObject("/policy")
             .setAll(yaml("standing: [{ runbooks: [" + RUNBOOK + "], targets: [prod-a] }]"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.e2e.Cli;
 import dev.tasuki.e2e.NeedsAControlPlane;
 import dev.tasuki.e2e.documents.OtherPrograms;
 import dev.tasuki.e2e.documents.ShownConfiguration;
@@ -18,6 +19,7 @@ import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -30,9 +32,6 @@ final class ChartPageIT {
   private static final String MORE =
       """
       shipped: [node-replace, release-rollback]
-      journal:
-        signing: { id: j, key: "file:/run/secrets/journal/key" }
-        verifying: [{ id: j, public: "MCowBQYDK2VwAyEA/Y9tMMW4UG/VeBpYcSWmIZKC6p5urzHRvtyYUP4Jm0I=" }]
       """;
 
   @TempDir Path folder;
@@ -60,6 +59,46 @@ final class ChartPageIT {
       assertThat(mayPatch(machine, "deployments")).isEqualTo("yes");
       assertThat(mayPatch(machine, "clusterroles")).isEqualTo("no");
     }
+  }
+
+  @Test
+  void valuesWithoutAJournalOrAHistoryKeyInstallOnlyAfterSetup() throws IOException {
+    Path values =
+        Files.writeString(
+            folder.resolve("values.yaml"),
+            """
+            image: { repository: registry.example/tasuki }
+            config:
+              temporal: { address: "temporal.example.com:7233" }
+              keys:
+                signing: { id: s, key: "file:/run/secrets/tasuki-signing/starter.key" }
+                verifying: [{ id: s, public: "MCowBQYDK2VwAyEA/Y9tMMW4UG/VeBpYcSWmIZKC6p5urzHRvtyYUP4Jm0I=" }]
+            """);
+    assertThat(rendered(values).text()).contains("lacks journal and", "tasuki setup --values");
+    assertThat(rendered(values, "--is-upgrade").ofSuccess()).doesNotContain("tasuki-journal");
+
+    Cli.Said said = Cli.run(List.of("setup", "--values", values.toString()));
+
+    assertThat(said.text())
+        .contains("secret generic tasuki-history", "secret generic tasuki-journal")
+        .doesNotContain("tasuki-signing");
+    assertThat(rendered(values).ofSuccess())
+        .contains("claimName: tasuki-journal", "folder: /var/lib/tasuki/journal", "required-from")
+        .contains("mountPath: /run/secrets/tasuki-history,", "secretName: tasuki-journal");
+    assertThat(rendered(values, "--set=payloads.claim=own").text()).contains("set journal.claim");
+  }
+
+  private static ProgramOutput rendered(Path values, String... options) {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                OtherPrograms.fetch(TestTools::fetchHelm).toString(),
+                "template",
+                "tasuki",
+                MarkdownPage.CHECKOUT.resolve("deploy/chart/tasuki").toString(),
+                "--values=" + values));
+    command.addAll(List.of(options));
+    return ProgramOutput.of(command);
   }
 
   @Test
@@ -99,15 +138,8 @@ final class ChartPageIT {
   }
 
   private String trial(String values) throws IOException {
-    return ProgramOutput.of(
-            List.of(
-                OtherPrograms.fetch(TestTools::fetchHelm).toString(),
-                "template",
-                "tasuki",
-                MarkdownPage.CHECKOUT.resolve("deploy/chart/tasuki").toString(),
-                "--set=image.repository=registry.example/tasuki",
-                "--values=" + Files.writeString(folder.resolve("values.yaml"), values)))
-        .ofSuccess();
+    Path file = Files.writeString(folder.resolve("values.yaml"), values);
+    return rendered(file, "--set=image.repository=registry.example/tasuki").ofSuccess();
   }
 
   private static ObjectNode values(Machine machine) throws IOException {
@@ -117,7 +149,6 @@ final class ChartPageIT {
         .withObject("/config")
         .setAll(ShownConfiguration.HELM_VALUES.tree().withObject("/config"));
     values.withObject("/config").setAll(yaml(MORE));
-    values.putObject("journal").put("claim", "audit");
     return values;
   }
 

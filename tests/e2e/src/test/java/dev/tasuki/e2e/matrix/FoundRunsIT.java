@@ -6,14 +6,12 @@ import dev.tasuki.processes.Await;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.OnlyInLongSuite;
-import dev.tasuki.workflows.payload.TasukiData;
 import dev.tasuki.workflows.run.RunAttributes;
 import dev.tasuki.workflows.run.RunTags;
 import dev.tasuki.workflows.run.memo.RunMemo;
 import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;
 import io.temporal.api.operatorservice.v1.OperatorServiceGrpc;
 import io.temporal.client.WorkflowClient;
-import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowExecutionDescription;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
@@ -49,10 +47,7 @@ final class FoundRunsIT {
                 .setSystemInfoTimeout(Duration.ofMinutes(1))
                 .setTarget("127.0.0.1:" + rig.temporalPort())
                 .build());
-    client =
-        WorkflowClient.newInstance(
-            stubs,
-            WorkflowClientOptions.newBuilder().setDataConverter(TasukiData.converter()).build());
+    client = WorkflowClient.newInstance(stubs, rig.clientOptions());
     AddSearchAttributesRequest.Builder former =
         AddSearchAttributesRequest.newBuilder().setNamespace("default");
     RunAttributes.ALL.forEach(key -> former.putSearchAttributes(key.getName(), key.getValueType()));

@@ -2,6 +2,8 @@ package dev.tasuki.e2e.matrix;
 
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.e2e.ClearText;
+import dev.tasuki.e2e.HistoryLines;
 import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.processes.ChildProcess;
@@ -16,7 +18,6 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.workflows.lock.LockState;
 import dev.tasuki.workflows.lock.LockWorkflow;
-import dev.tasuki.workflows.payload.TasukiData;
 import dev.tasuki.workflows.run.RunAttributes;
 import dev.tasuki.workflows.run.RunInput;
 import dev.tasuki.workflows.run.RunOutcome;
@@ -91,10 +92,28 @@ final class Rig implements AutoCloseable {
                 .setTarget("127.0.0.1:" + port)
                 .setRpcTimeout(Duration.ofMinutes(1))
                 .build());
-    this.client =
-        WorkflowClient.newInstance(
-            stubs,
-            WorkflowClientOptions.newBuilder().setDataConverter(TasukiData.converter()).build());
+    this.client = WorkflowClient.newInstance(stubs, clientOptions());
+  }
+
+  /** With the history key and the payload store of the workers. */
+  WorkflowClientOptions clientOptions() {
+    try {
+      Files.createDirectories(folder.resolve("evidence"));
+      Path file = Files.writeString(folder.resolve("client.yml"), storeAndKeys());
+      return ClearText.of(file).protection().clientOptions().build();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write the settings of a client", e);
+    }
+  }
+
+  private String storeAndKeys() throws IOException {
+    return """
+    evidence: { folder: evidence }
+    keys:
+      verifying: [{ id: matrix, public: "%s" }]
+    """
+            .formatted(keys.publicText())
+        + HistoryLines.of(folder, Instant.EPOCH, "history-1");
   }
 
   private static Path temporaryFolder() {
@@ -214,9 +233,9 @@ final class Rig implements AutoCloseable {
             groups: { "@sre": [hanako] }
           policy: { gates: [{ approvers: ["@sre"], number: 1, expires: 1h, valid-for: 1h }] }
           worker: { management-port: %d%s }
-          keys: { verifying: [{ id: matrix, public: "%s" }] }
           """
-                  .formatted(temporal, management, more, keys.publicText())
+                  .formatted(temporal, management, more)
+              + storeAndKeys()
               + journal.configuration()
               + systems);
     } catch (IOException e) {

@@ -1,6 +1,5 @@
 package dev.tasuki.e2e.night;
 
-import dev.tasuki.e2e.HistoryLines;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -23,7 +22,6 @@ record RealStage(Sandbox sandbox) implements NightStage, AutoCloseable {
 
   void start() throws IOException {
     String runbooks = Json.write(NightStage.runbooks(sandbox.folder()).toString());
-    String encrypted = HistoryLines.of(sandbox, Instant.EPOCH, true, "history-1");
     sandbox.configure(yaml ->
         yaml.replace("runbooks: []", "runbooks: [" + runbooks + "]")
                 .replaceFirst("(?m)^shipped: .*\n", "")
@@ -32,7 +30,6 @@ record RealStage(Sandbox sandbox) implements NightStage, AutoCloseable {
                     "(?m)^  gates:\n.*\n",
                     "  gates: [%s, %s]\n  break-glass: { group: \"@leads\", review: \"@sre-oncall\" }\n"
                         .formatted(SEV1_GATES, OTHER_GATES))
-                .replace("\nkeys:\n", "\nkeys:\n" + encrypted)
             + NightStage.rules("1m", "slack, pager, mail", "slack, pager, mail, phone"));
     slack().waitLonger();
     sandbox.startApplications();

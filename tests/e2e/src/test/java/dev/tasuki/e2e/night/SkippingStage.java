@@ -6,9 +6,11 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.Timestamp;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
+import dev.tasuki.configuration.Protections;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.e2e.HistoryLines;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.view.RunAttribute;
 import dev.tasuki.sandbox.DemoPerson;
@@ -34,6 +36,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -139,7 +142,14 @@ final class SkippingStage implements NightStage, AutoCloseable {
           gates: [%s, %s]
           may: [{ verbs: [execute], who: ["@sre-oncall", "alert:main"] }]
         slack: { api: "%s", channel: C0NIGHT, team: T0NIGHT, bot-token: "env:SECRET", signing-secrets: ["env:SECRET"] }
-        keys: { signing: { id: night, key: "env:KEY" }, verifying: [{ id: night, public: "%s" }] }
+        keys:
+          signing: { id: night, key: "env:KEY" }
+          verifying: [{ id: night, public: "%s" }]
+        %s
+        journal:
+          folder: journal
+          signing: { id: journal, key: "file:journal.key" }
+          verifying: [{ id: journal, public: "%s" }]
         alerts: { main: { source: alertmanager, tokens: ["env:SECRET"], targets: [prod-a], start: execute } }
         evidence: { folder: evidence }
         worker: { management-port: %d }
@@ -154,6 +164,10 @@ final class SkippingStage implements NightStage, AutoCloseable {
                     OTHER_GATES,
                     slack.api(),
                     keys.publicText(),
+                    // A proof has the time of its writer, and this Temporal skips ahead of that.
+                    HistoryLines.of(
+                        folder, Instant.now().plus(Protections.INTRODUCTION), "history-1"),
+                    journalKey(folder),
                     Ports.free(),
                     Ports.free(),
                     Ports.free())
@@ -165,6 +179,16 @@ final class SkippingStage implements NightStage, AutoCloseable {
         ConfigurationReader.read(
             Files.writeString(folder.resolve("tasuki.yml"), yaml), new TreeMap<>());
     return loaded.configuration().orElseThrow(() -> new AssertionError(loaded.text()));
+  }
+
+  /** Makes the journal's folder and key, and returns the public half. */
+  private static String journalKey(Path folder) throws IOException {
+    Files.createDirectory(folder.resolve("journal"));
+    SigningKeys journal = SigningKeys.make("journal");
+    Files.setPosixFilePermissions(
+        Files.writeString(folder.resolve("journal.key"), journal.privateText()),
+        PosixFilePermissions.fromString("rw-------"));
+    return journal.publicText();
   }
 
   private ApplicationContext worker() {

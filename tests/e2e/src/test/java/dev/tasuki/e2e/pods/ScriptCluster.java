@@ -3,7 +3,6 @@ package dev.tasuki.e2e.pods;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.runbook.runner.RunnerRoles;
-import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.ImageRegistry;
@@ -107,11 +106,6 @@ final class ScriptCluster implements AutoCloseable {
 
   private void declareRunners() throws IOException {
     secret("script-password", PASSWORD);
-    secret("history-key", HistoryKey.newText());
-    sandbox.configure(yaml ->
-        yaml.replace(
-            "\nkeys:\n",
-            "\nkeys:\n  history: { current: one, known: [{ id: one, key: 'file:history-key' }] }\n"));
     String declared =
         resource("runners")
             .replace("TOOLS", toolsImage())

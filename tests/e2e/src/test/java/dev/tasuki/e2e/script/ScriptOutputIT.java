@@ -14,7 +14,6 @@ import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.harness.ssh.SshHost;
 import dev.tasuki.harness.ssh.SshHosts;
 import dev.tasuki.processes.Await;
-import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
@@ -73,12 +72,8 @@ final class ScriptOutputIT {
                   hosts.key("deploy"),
                   hosts.key("look"),
                   secret("admin", ADMIN));
-      String keys =
-          "\nkeys:\n  history: { current: h, known: [{ id: h, key: 'file:%s' }] }\n"
-              .formatted(secret("history", HistoryKey.newText()));
-      sandbox.configure(yaml ->
-          yaml.replace("runbooks: []", "runbooks: [" + runbooks + "]").replace("\nkeys:\n", keys)
-              + settings);
+      sandbox.configure(
+          yaml -> yaml.replace("runbooks: []", "runbooks: [" + runbooks + "]") + settings);
       sandbox.startAsProcess(Application.WORKER);
       sandbox.startStarter();
       new FileStory(sandbox, folder).play();

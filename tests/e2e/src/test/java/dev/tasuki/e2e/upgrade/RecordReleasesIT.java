@@ -60,7 +60,7 @@ final class RecordReleasesIT {
       TeamRequests hanako = new TeamRequests(sandbox);
       var _ = team.runbooks();
       team.makeKeys(release);
-      team.addToKeys(HistoryLines.of(stored, clock.now(), true, "history-1"));
+      team.addToKeys(HistoryLines.of(stored, clock.now(), "history-1"));
       team.keepJournal();
       String keys = team.keys();
       if (hasSdk) {

@@ -57,7 +57,11 @@ final class StoredStateIT {
       String frozenRun = recording.frozen().id();
       Recovery asking = recording.asking().in(sandbox);
       String askingRun = recording.asking().id();
-      team.addToKeys(recording.keys());
+      // One team has left out "tasuki setup", and its open runs must go on all the same.
+      team.addToKeys(
+          format == 3
+              ? recording.keys().replace(", required-from:", " } # required-from:")
+              : recording.keys());
       recording.plugin().ifPresent(_ -> team.addToKeys(flags.settings()));
       recording.unattended().ifPresent(_ -> team.addToPolicy(UnattendedRuns.POLICY));
       if (format > 2) {
@@ -113,7 +117,8 @@ final class StoredStateIT {
       String newBundle = folder.resolve("new.zip").toString();
       var _ = team.tasuki("evidence", "export", frozenRun, "--config", config, "--out", newBundle);
       for (String bundle : List.of(oldBundle, newBundle)) {
-        assertThat(team.tasuki("evidence", "verify", bundle)).contains("from its start to its end");
+        assertThat(team.tasuki("evidence", "verify", bundle, "--config", config))
+            .contains("from its start to its end");
       }
       TeamServers.leaveClassArchive(Program.STARTER, starter);
       TeamServers.leaveClassArchive(Program.WORKER, worker);

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -94,6 +95,17 @@ final class TeamServers implements AutoCloseable {
   /** For the processes that start from now on. */
   void addToKeys(String lines) {
     keys += lines;
+  }
+
+  /** Runs this version's {@code tasuki setup}, and gives the team less time than that does. */
+  void setUp(Instant requiredFrom) throws IOException {
+    String file = configuration();
+    var _ = tasuki("setup", "--write", "--config", file);
+    String written = Files.readString(Path.of(file));
+    keys =
+        written
+            .substring(written.indexOf("\nkeys:"))
+            .replaceFirst("required-from: .*", "required-from: " + requiredFrom);
   }
 
   /** One more line under {@code policy}, for the processes that start from now on. */

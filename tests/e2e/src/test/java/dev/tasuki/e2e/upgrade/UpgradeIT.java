@@ -2,10 +2,10 @@ package dev.tasuki.e2e.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.e2e.HistoryLines;
 import dev.tasuki.e2e.Recovery;
 import dev.tasuki.processes.Await;
 import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.record.Mode;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.testing.LongSuite;
@@ -58,9 +58,11 @@ final class UpgradeIT {
       open.loseRequests();
       open.click();
       ChildProcess second = team.worker(release, "released-worker-2");
-      ChildProcess worker = team.worker("worker");
       Recovery between = Recovery.ofSomeNode(sandbox);
-      String run = between.begin();
+      String run = between.alert();
+      var _ = between.awaitApprovalRequest(run);
+      ChildProcess worker = team.worker("worker");
+      between.approve(run);
       TeamServers.stop(second);
       ChildProcess plain = team.starter("starter");
       TeamServers.stop(starter);
@@ -68,16 +70,20 @@ final class UpgradeIT {
       sandbox.allowEvictions();
       between.assertReplacedOnce(between.awaitEnd(run));
 
-      // Later the team switches proofs and encryption on. The runs that wait are still open.
+      // Only now does the team run "tasuki setup". The runs that wait are still open.
+      Recovery later = Recovery.ofSomeNode(sandbox);
+      assertThat(later.awaitEnd(later.alert()).start().mode()).isEqualTo(Mode.DIAGNOSE);
       TeamServers.stop(plain);
       TeamServers.stop(worker);
       Instant required = Instant.now().plus(ROLL_OUT);
-      team.addToKeys(HistoryLines.of(sandbox, required, true, "history-1"));
+      team.setUp(required);
       var _ = team.worker("encrypting-worker");
       var _ = team.starter("encrypting-starter");
       assertThat(Await.until(ROLL_OUT, () -> Instant.now().isAfter(required))).isTrue();
 
       open.finish();
+      Recovery last = Recovery.ofSomeNode(sandbox);
+      last.assertReplacedOnce(last.awaitEnd(last.begin()));
       assertThat(sandbox.kubernetes().effects().repeated()).isEmpty();
       assertThat(sandbox.aws().effects().repeated()).isEmpty();
     }

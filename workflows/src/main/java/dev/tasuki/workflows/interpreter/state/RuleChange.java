@@ -153,8 +153,15 @@ public enum RuleChange {
    * Before, a step that asked for a lock again after a reset could release it under other steps.
    */
   LOST_LOCK_STAYS_WITH_ITS_STEPS(10),
+  /**
+   * Decides nothing in the run: a worker without a journal or a history key refuses its changes.
+   */
+  CHANGES_NEED_PROTECTIONS(11),
   /** Before, a change could be marked as done with inputs for which no undo had been approved. */
   DONE_NEEDS_APPROVED_INPUTS(10);
+
+  /** The change id under which a history records the rules of its run. */
+  public static final String MARKER = "tasuki-semantics";
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;
@@ -172,6 +179,11 @@ public enum RuleChange {
   /** The rules version that a run started with. */
   public static int rulesOf(RunMemory memory) {
     return memory.semantics;
+  }
+
+  /** Whether a run with these rules follows it. */
+  public boolean isIn(int rules) {
+    return rules >= since;
   }
 
   int since() {

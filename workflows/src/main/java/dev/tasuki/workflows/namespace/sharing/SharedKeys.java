@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * know the keys that the others use. Fingerprints are made of what is public anyway.
  */
 final class SharedKeys {
-  /** Ends the fingerprint of a history key that also encrypts. */
+  /** Ends the fingerprint of a history key that encrypts, which was optional up to 0.6.0. */
   private static final String ENCRYPTS = "x";
 
   private SharedKeys() {}
@@ -58,13 +58,10 @@ final class SharedKeys {
                         .anyMatch(key -> ofPublicKey("", key).equals(other))));
   }
 
-  /** A process without history keys reads what is not encrypted, as while they are switched on. */
+  /** A process without history keys reads only what an earlier release has not encrypted. */
   static Sharing history(Supplier<Optional<HistoryKeys>> keys, InstantSource clock) {
     return new Used(
-        () ->
-            keys.get()
-                .map(all ->
-                    SharedRules.digest(all.current().name()) + (all.encrypt() ? ENCRYPTS : "")),
+        () -> keys.get().map(all -> SharedRules.digest(all.current().name()) + ENCRYPTS),
         other ->
             keys.get()
                 .map(all ->

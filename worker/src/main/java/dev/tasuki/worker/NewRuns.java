@@ -1,0 +1,26 @@
+package dev.tasuki.worker;
+
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.configuration.Protections;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * On a worker without {@link Protections}, refuses the changes of every run that did not begin on
+ * an earlier release. Its starter may be of such a release, or may have other settings.
+ */
+record NewRuns(TasukiConfiguration configuration, TemporalHistories histories)
+    implements Consumer<RunReference> {
+  /** Takes the run at the root, because the children of an old run follow the newest rules. */
+  @Override
+  public void accept(RunReference root) {
+    Optional<RunbookException> refusal = Protections.refusal(configuration, Instant.now());
+    if (refusal.isPresent() && RuleChange.CHANGES_NEED_PROTECTIONS.isIn(histories.rules(root))) {
+      throw refusal.get();
+    }
+  }
+}
