@@ -16,6 +16,7 @@ import dev.tasuki.protocol.standing.StandingJudge;
 import dev.tasuki.protocol.standing.StandingWatch;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.standing.BoundedChange;
 import dev.tasuki.runs.standing.RootRun;
 import dev.tasuki.runs.standing.StandingApproval;
@@ -149,11 +150,14 @@ public final class StandingCheck {
     return new Caller(claim.run().workflowId(), claim.run().firstRunId());
   }
 
-  /** What a responder has entered or ordered in a parent can steer the changes of its child. */
+  /**
+   * What a responder has entered or ordered in a parent can steer the changes of its child. A
+   * parent says so itself, unless an earlier release has started the child.
+   */
   private boolean isAttended(RunReference ancestor) {
     return watch.registry().view(ancestor.workflowId()).stream()
         .flatMap(run -> run.answers().stream())
-        .anyMatch(answer -> !answer.atGate());
+        .anyMatch(answer -> !answer.atGate() && !answer.what().equals(WayOn.PASS.word()));
   }
 
   /**

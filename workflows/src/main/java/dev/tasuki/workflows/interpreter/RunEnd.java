@@ -141,7 +141,7 @@ final class RunEnd {
         run.changes.owed(),
         run.step(run.tree.root()).result.altered(),
         run.memory.caveat,
-        new CauseDoubts(run).about(run.tree.root()));
+        new CauseDoubts(run).handedOn(run.tree.root()));
   }
 
   /** Keeps the {@code finish} remark with what the run adds, such as the count of failed reads. */

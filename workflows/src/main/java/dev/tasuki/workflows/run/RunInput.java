@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param carried of a run that goes on in a new execution: what it remembers
  * @param tags by what the run is found; absent where it has {@link RunAttributes} instead
  * @param altered of a child: the parts of its parameters that come from altered results
- * @param doubt of a child: why its parent's diagnoses confirm no cause
+ * @param doubt of a child: why no standing approval covers what its parent hands to it
  */
 public record RunInput(
     Signed<StartRecord> start,

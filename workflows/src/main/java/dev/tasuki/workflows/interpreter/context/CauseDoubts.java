@@ -9,6 +9,7 @@ import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runs.standing.StandingTerms;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.Event;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,24 @@ public record CauseDoubts(Run run) {
         .filter(doubt -> node.items().stream().noneMatch(it -> isBeside(doubt.getKey(), it)))
         .map(Map.Entry::getValue)
         .findFirst();
+  }
+
+  /**
+   * Why no standing approval covers what this run hands to a child or to its parent. Values that a
+   * person has entered travel the same ways as those of a diagnosis.
+   */
+  public Optional<Text> handedOn(Node node) {
+    return isUnattended() && wasAttended()
+        ? Optional.of(Text.of("standing.outside.attended"))
+        : about(node);
+  }
+
+  /** Whether a person may have entered a value in this run, or steered it. */
+  public boolean wasAttended() {
+    return run.memory.forms.values().stream().anyMatch(form -> form.revision > 0)
+        || (run.memory.follows(RuleChange.WAITING_KEEPS_THE_STANDING_APPROVAL)
+            ? run.memory.attended
+            : run.memory.steps.values().stream().anyMatch(step -> step.holds.count() > 0));
   }
 
   private void judge(Node node, List<ListedCause> causes) {

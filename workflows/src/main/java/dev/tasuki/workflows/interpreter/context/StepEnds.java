@@ -169,6 +169,7 @@ public final class StepEnds {
     }
     StepMemory step = run.step(node);
     step.say(Run.cut(why, 500));
+    run.memory.attended |= kind != Hold.Kind.FREEZE;
     Text shown = Run.cut(why, 1000);
     run.hold(
         node,

@@ -19,14 +19,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Asks a worker whether a standing approval covers a gate. Only a gate's first request can pass so:
- * whatever makes a run ask again is for approvers to see.
+ * Asks a worker whether a standing approval covers a gate. Only a gate's first request can pass so,
+ * and one that follows because time has passed. Whatever else makes a run ask again is for
+ * approvers to see.
  */
 record StandingClaims(Run run, Approvals approvals, GateReviews reviews) {
   /** Returns whether the request has to wait for the answer. */
   boolean begin(Node node) {
     GateMemory gate = run.gate(node);
-    if (gate.revision > 0
+    if ((gate.revision > 0 && !hasOnlyLapsed(gate))
         || !gate.policy.orElseThrow().standing()
         || !StandingTerms.isUnattended(run.start.body())
         || !run.memory.follows(RuleChange.STANDING_APPROVALS)) {
@@ -49,7 +50,7 @@ record StandingClaims(Run run, Approvals approvals, GateReviews reviews) {
             approvals.gateRequest(node),
             digest,
             changes,
-            isAttended(run),
+            new CauseDoubts(run).wasAttended(),
             new CauseDoubts(run).about(node)),
         "standing approval for " + run.templates.label(node));
     return true;
@@ -100,9 +101,12 @@ record StandingClaims(Run run, Approvals approvals, GateReviews reviews) {
         Optional.empty(), List.of(Text.of("standing.unanswered", failure.message())));
   }
 
-  private static boolean isAttended(Run run) {
-    return run.memory.forms.values().stream().anyMatch(form -> form.revision > 0)
-        || run.memory.steps.values().stream().anyMatch(step -> step.holds.count() > 0);
+  private boolean hasOnlyLapsed(GateMemory gate) {
+    return run.memory.follows(RuleChange.WAITING_KEEPS_THE_STANDING_APPROVAL)
+        && gate.standing(gate.revision).isPresent()
+        && !gate.differences().isEmpty()
+        && gate.differences().stream()
+            .allMatch(it -> it.argumentOf("approval.lapsed", 0).isPresent());
   }
 
   /**
@@ -116,7 +120,7 @@ record StandingClaims(Run run, Approvals approvals, GateReviews reviews) {
       return Optional.empty();
     }
     Optional<Text> why =
-        isAttended(run)
+        new CauseDoubts(run).wasAttended()
             ? Optional.of(Text.of("standing.outside.attended"))
             : new CauseDoubts(run).about(node);
     return why.map(it -> Text.of("standing.outside", proof.get().request().body().id(), it));

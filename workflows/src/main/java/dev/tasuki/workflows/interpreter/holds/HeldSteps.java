@@ -267,6 +267,8 @@ public final class HeldSteps {
     }
     attempts.forgetFreeze(command.step());
     run.memory.mayHaveLostAbort = false;
+    // These two steer nothing at a freeze, and any other hold counts by itself.
+    run.memory.attended |= command.wayOn() != WayOn.PASS && command.wayOn() != WayOn.RETRY;
     Text answer =
         switch (command.wayOn()) {
           case RETRY -> retries.carryOut(run.tree.node(command.step()), order);

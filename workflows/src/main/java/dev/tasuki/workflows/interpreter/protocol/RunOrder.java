@@ -51,7 +51,7 @@ public sealed interface RunOrder {
    * came to run. {@link CancelCall} asks it to stop.
    *
    * @param await whether its end is awaited, or only its start
-   * @param doubt why the parent's diagnoses confirm no cause
+   * @param doubt why no standing approval covers what the parent hands on
    */
   record StartChild(
       String id,
@@ -84,7 +84,7 @@ public sealed interface RunOrder {
    *
    * @param outputs encoded by {@link Kept}; empty unless the body reached its end
    * @param left the paths of the changes that have an undo but were not undone
-   * @param doubt why the diagnoses of an unattended run confirm no cause
+   * @param doubt why no standing approval covers what an unattended run hands back
    */
   record Finish(
       RunState outcome,

@@ -158,7 +158,9 @@ public enum RuleChange {
    */
   CHANGES_NEED_PROTECTIONS(11),
   /** Before, a change could be marked as done with inputs for which no undo had been approved. */
-  DONE_NEEDS_APPROVED_INPUTS(10);
+  DONE_NEEDS_APPROVED_INPUTS(10),
+  /** Before, a freeze or a long pause took a run out of its standing approval. */
+  WAITING_KEEPS_THE_STANDING_APPROVAL(11);
 
   /** The change id under which a history records the rules of its run. */
   public static final String MARKER = "tasuki-semantics";

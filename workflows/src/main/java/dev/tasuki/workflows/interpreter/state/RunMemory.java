@@ -111,8 +111,8 @@ public final class RunMemory {
   public Optional<RunFinding> finding = Optional.empty();
 
   /**
-   * In an unattended run, why a diagnosis or a child confirms no cause, by the path of its step.
-   * The doubt of a parent is at the empty path.
+   * In an unattended run, why a diagnosis confirms no cause, or why a child's result is not
+   * covered, by the path of its step. The doubt of a parent is at the empty path.
    */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public SortedMap<String, Text> doubts = new TreeMap<>();
@@ -120,6 +120,10 @@ public final class RunMemory {
   /** In an unattended run, what each step has diagnosed, once it has confirmed a cause. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public SortedMap<String, String> confirmed = new TreeMap<>();
+
+  /** Whether a step has needed a responder, or a responder has chosen what the run does. */
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  public boolean attended;
 
   public Optional<RunState> outcome = Optional.empty();
   private String message = "";

@@ -117,7 +117,7 @@ final class ChildSteps {
             step.await(),
             run.templates.label(node) + " · run " + id,
             run.altered.of(node, step.with()),
-            new CauseDoubts(run).about(node)));
+            new CauseDoubts(run).handedOn(node)));
     if (step.await()) {
       new CauseDoubts(run).beginChild(node, child.definition());
     }

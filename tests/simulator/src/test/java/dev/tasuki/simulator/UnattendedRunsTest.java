@@ -15,10 +15,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which gates of a schedule's run ask although it has a standing approval, and why. */
-final class ConfirmedCausesTest {
+final class UnattendedRunsTest {
   private static final String UNCONFIRMED = "The cause in Deployment/api is not confirmed.";
   private static final String NO_CAUSE = "A diagnosis has found no related cause";
   private static final String NO_RESULT = "A diagnosis has given no result";
+  private static final String ATTENDED = "A step was held, or a person was asked.";
+  private static final String FORM =
+      "{ id: form, ask: { text: 'Ready?', who: ['@sre'], checklist: [It is.] } }";
   private static final String CALL = "{ id: call, run: child }";
   private static final String AFTER_THE_DIAGNOSIS = "first why kubernetes.diagnose has acted #1";
 
@@ -210,6 +213,60 @@ final class ConfirmedCausesTest {
             .formatted(diagnosis("look", "${space}", ""), fix("fix"));
 
     asksOnly(play(runbook("first", loop)), "each.0/fix", NO_CAUSE);
+  }
+
+  @Test
+  void aFormAtAnyDepthMakesTheParentAsk() throws IOException {
+    String calling = runbook("first", CALL, fix("fix"));
+
+    asksOnly(play(calling, runbook("child", FORM)), "fix", ATTENDED);
+    asksOnly(
+        play(calling, runbook("child", "{ id: deeper, run: inner }"), runbook("inner", FORM)),
+        "fix",
+        ATTENDED);
+  }
+
+  @Test
+  void aFormOfAChildEndsAPassThatCameBeforeIt() throws IOException {
+    String change = "{ id: fix, action: store.safe, with: { host: a, value: x } }";
+    String group = "{ id: both, gate: 'Go?', steps: [%s, %s] }".formatted(CALL, change);
+
+    asksOnly(play(runbook("first", group), runbook("child", FORM)), "both", ATTENDED);
+  }
+
+  @Test
+  void aFormOfAChildMakesItsSiblingAsk() throws IOException {
+    deviations.put(AFTER_THE_DIAGNOSIS, "grant-standing 1");
+
+    asksOnly(
+        play(
+            runbook("first", why("confirmed"), "{ id: size, run: inner }", CALL),
+            runbook("inner", FORM),
+            runbook("child", fix("fix"))),
+        "fix",
+        ATTENDED);
+  }
+
+  @Test
+  void aHeldStepOfAChildMakesTheParentAsk() throws IOException {
+    String change = "{ id: set, action: store.safe, with: { host: a, value: x } }";
+    deviations.put("first:call set store.safe #1", "refused 1");
+    deviations.put("first:call set hold #1", "retry-with-other-input 1");
+
+    asksOnly(play(runbook("first", CALL, fix("fix")), runbook("child", change)), "fix", ATTENDED);
+  }
+
+  /** The longer ones outlast an ordinary approval. */
+  @ParameterizedTest
+  @ValueSource(strings = {"freeze 2", "freeze 6", "pause-target 12", "pause-run 12"})
+  void waitingOutAFreezeOrAPauseAsksNobody(String stop) throws IOException {
+    String changes =
+        "{ id: both, gate: 'Go?', steps: [%s, { id: rest, wait: 10s }, %s] }"
+            .formatted(
+                why("confirmed"), "{ id: set, action: store.safe, with: { host: a, value: x } }");
+    deviations.put(AFTER_THE_DIAGNOSIS, stop);
+
+    asksNobody(play(runbook("first", changes, fix("fix"))));
   }
 
   @Test
