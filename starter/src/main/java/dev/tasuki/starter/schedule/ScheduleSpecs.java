@@ -33,7 +33,7 @@ final class ScheduleSpecs {
   /** With the pause that users have set in {@code state}, if any. */
   static Schedule of(WantedSchedule wanted, ScheduleState state, Instant now) {
     ScheduleState.Builder kept = ScheduleState.newBuilder();
-    if (state.getPaused() && !state.getNotes().equals(PAUSED_IN_RUNBOOK)) {
+    if (isPausedByAUser(state)) {
       kept.setPaused(true).setNotes(state.getNotes());
     } else if (wanted.when().paused()) {
       kept.setPaused(true).setNotes(PAUSED_IN_RUNBOOK);
@@ -61,6 +61,10 @@ final class ScheduleSpecs {
                 .setCatchupWindow(Durations.fromMillis(wanted.when().window().toMillis())))
         .setState(kept)
         .build();
+  }
+
+  static boolean isPausedByAUser(ScheduleState state) {
+    return state.getPaused() && !state.getNotes().equals(PAUSED_IN_RUNBOOK);
   }
 
   /** The keys in which two differ. */

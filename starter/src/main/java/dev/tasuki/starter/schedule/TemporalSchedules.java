@@ -1,5 +1,7 @@
 package dev.tasuki.starter.schedule;
 
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
@@ -11,6 +13,7 @@ import io.grpc.StatusRuntimeException;
 import io.temporal.api.schedule.v1.Schedule;
 import io.temporal.api.schedule.v1.ScheduleListEntry;
 import io.temporal.api.schedule.v1.SchedulePatch;
+import io.temporal.api.schedule.v1.ScheduleSpec;
 import io.temporal.api.schedule.v1.ScheduleState;
 import io.temporal.api.workflowservice.v1.CreateScheduleRequest;
 import io.temporal.api.workflowservice.v1.DeleteScheduleRequest;
@@ -25,14 +28,17 @@ import io.temporal.serviceclient.WorkflowServiceStubs;
 import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Manages Tasuki's schedules in Temporal. Schedules without Tasuki's id prefix are never touched.
@@ -43,6 +49,9 @@ final class TemporalSchedules {
 
   private final WorkflowServiceStubs stubs;
   private final String namespace;
+
+  /** Temporal's list is a moment behind, and may lack a schedule that was just made. */
+  private volatile Set<String> lastRead = Set.of();
 
   TemporalSchedules(WorkflowServiceStubs stubs, TasukiConfiguration configuration) {
     this.stubs = stubs;
@@ -74,37 +83,91 @@ final class TemporalSchedules {
       boolean whole,
       Predicate<String> leftOut,
       Instant now) {
+    SortedMap<String, DescribeScheduleResponse> there = read(wanted, leftOut);
+    PauseHandover handover = handover(there, wanted, now);
     List<Adjustment> plan = new ArrayList<>();
     wanted.values().stream()
         .filter(one -> one.refusal().isEmpty())
-        .forEach(one -> plan.add(adjustment(one, now)));
-    for (String id : ids()) {
-      // The list is a moment behind.
-      if (!wanted.containsKey(id)
-          && !leftOut.test(id)
-          && describe(id)
-              .filter(there -> whole || !there.getSchedule().getState().getPaused())
-              .isPresent()) {
-        DeleteScheduleRequest request =
-            DeleteScheduleRequest.newBuilder()
-                .setNamespace(namespace)
-                .setScheduleId(id)
-                .setIdentity(IDENTITY)
-                .build();
-        plan.add(
-            new Adjustment(
-                id,
-                Operation.DELETE,
-                List.of(),
-                () -> call(Status.Code.NOT_FOUND, to -> to.deleteSchedule(request))));
+        .forEach(one -> {
+          Schedule should = ScheduleSpecs.of(one, handover.stateOf(one.id()), now);
+          plan.add(adjustment(one.id(), Optional.ofNullable(there.get(one.id())), should));
+        });
+    // A pause has to reach its successor before the schedule that it comes from changes.
+    plan.sort(Comparator.comparing(it -> !handover.successorsOf(it.id()).isEmpty()));
+    there.forEach((id, is) -> {
+      List<String> successors = handover.successorsOf(id);
+      if (wanted.containsKey(id)) {
+        return;
       }
-    }
+      if (!ScheduleSpecs.isPausedByAUser(is.getSchedule().getState()) || !successors.isEmpty()) {
+        plan.add(new Adjustment(id, Operation.DELETE, List.of(), () -> delete(id, successors)));
+      } else if (whole && is.getSchedule().getSpec().getStructuredCalendarCount() > 0) {
+        // Without times it only keeps the pause, for the day when its trigger comes back.
+        Schedule idle =
+            is.getSchedule().toBuilder().setSpec(ScheduleSpec.getDefaultInstance()).build();
+        plan.add(new Adjustment(id, Operation.DELETE, List.of(), () -> update(id, is, idle)));
+      }
+    });
     return plan;
   }
 
-  private Adjustment adjustment(WantedSchedule wanted, Instant now) {
-    String id = wanted.id();
-    Optional<DescribeScheduleResponse> there = describe(id);
+  /**
+   * The notes of the wanted schedules that a user has paused, or that are about to take a pause.
+   */
+  SortedMap<String, String> pauses(
+      SortedMap<String, WantedSchedule> wanted, Predicate<String> leftOut, Instant now) {
+    PauseHandover handover = handover(read(wanted, leftOut), wanted, now);
+    SortedMap<String, String> notes = new TreeMap<>();
+    wanted.keySet().stream()
+        .filter(id -> handover.stateOf(id).getPaused())
+        .forEach(id -> notes.put(id, handover.stateOf(id).getNotes()));
+    return notes;
+  }
+
+  /** Reads the unwanted ones first, because a starter deletes them after it has made the others. */
+  private SortedMap<String, DescribeScheduleResponse> read(
+      SortedMap<String, WantedSchedule> wanted, Predicate<String> leftOut) {
+    SortedMap<String, DescribeScheduleResponse> there = new TreeMap<>();
+    Stream<String> unwanted =
+        Sets.union(ids(), lastRead).stream()
+            .filter(id -> !wanted.containsKey(id) && !leftOut.test(id));
+    Stream.concat(unwanted, wanted.keySet().stream())
+        .forEach(id -> describe(id).ifPresent(is -> there.put(id, is)));
+    lastRead = Set.copyOf(Sets.union(there.keySet(), wanted.keySet()));
+    return there;
+  }
+
+  private static PauseHandover handover(
+      SortedMap<String, DescribeScheduleResponse> there,
+      SortedMap<String, WantedSchedule> wanted,
+      Instant now) {
+    SortedMap<String, Schedule> written = new TreeMap<>();
+    wanted.forEach((id, one) -> {
+      if (one.refusal().isEmpty()) {
+        written.put(id, ScheduleSpecs.of(one, ScheduleState.getDefaultInstance(), now));
+      } else if (there.containsKey(id)) {
+        written.put(id, there.get(id).getSchedule());
+      }
+    });
+    return new PauseHandover(
+        Maps.transformValues(there, DescribeScheduleResponse::getSchedule), written);
+  }
+
+  private void delete(String id, List<String> successors) {
+    if (successors.stream()
+        .allMatch(it -> describeOrEmpty(it).getSchedule().getState().getPaused())) {
+      DeleteScheduleRequest request =
+          DeleteScheduleRequest.newBuilder()
+              .setNamespace(namespace)
+              .setScheduleId(id)
+              .setIdentity(IDENTITY)
+              .build();
+      call(Status.Code.NOT_FOUND, to -> to.deleteSchedule(request));
+    }
+  }
+
+  private Adjustment adjustment(
+      String id, Optional<DescribeScheduleResponse> there, Schedule should) {
     if (there.isEmpty()) {
       CreateScheduleRequest request =
           CreateScheduleRequest.newBuilder()
@@ -112,7 +175,7 @@ final class TemporalSchedules {
               .setScheduleId(id)
               .setIdentity(IDENTITY)
               .setRequestId(UUID.randomUUID().toString())
-              .setSchedule(ScheduleSpecs.of(wanted, ScheduleState.getDefaultInstance(), now))
+              .setSchedule(should)
               .build();
       return new Adjustment(
           id,
@@ -120,27 +183,24 @@ final class TemporalSchedules {
           List.of(),
           () -> call(Status.Code.ALREADY_EXISTS, to -> to.createSchedule(request)));
     }
-    Schedule is = there.get().getSchedule();
-    Schedule should = ScheduleSpecs.of(wanted, is.getState(), now);
-    List<String> keys = ScheduleSpecs.differences(is, should);
-    if (keys.isEmpty()) {
-      return new Adjustment(id, Operation.KEEP, keys, () -> {});
-    }
-    // With the token, a pause that came meanwhile is not written over.
+    List<String> keys = ScheduleSpecs.differences(there.get().getSchedule(), should);
+    return keys.isEmpty()
+        ? new Adjustment(id, Operation.KEEP, keys, () -> {})
+        : new Adjustment(id, Operation.UPDATE, keys, () -> update(id, there.get(), should));
+  }
+
+  /** With the token, a pause that came meanwhile is not written over. */
+  private void update(String id, DescribeScheduleResponse is, Schedule should) {
     UpdateScheduleRequest request =
         UpdateScheduleRequest.newBuilder()
             .setNamespace(namespace)
             .setScheduleId(id)
             .setIdentity(IDENTITY)
             .setRequestId(UUID.randomUUID().toString())
-            .setConflictToken(there.get().getConflictToken())
+            .setConflictToken(is.getConflictToken())
             .setSchedule(should)
             .build();
-    return new Adjustment(
-        id,
-        Operation.UPDATE,
-        keys,
-        () -> call(Status.Code.NOT_FOUND, to -> to.updateSchedule(request)));
+    call(Status.Code.NOT_FOUND, to -> to.updateSchedule(request));
   }
 
   Optional<DescribeScheduleResponse> describe(String id) {

@@ -94,7 +94,7 @@ final class WantedSchedules {
   }
 
   /** The runbook, the target and the hash. */
-  private static List<String> parts(String id) {
+  static List<String> parts(String id) {
     return List.of(id.substring(WantedSchedule.PREFIX.length()).split(":", 3));
   }
 
@@ -138,8 +138,8 @@ final class WantedSchedules {
   }
 
   /**
-   * An unused schedule id. It depends on what is started, not on when, so that a pause survives a
-   * change of the time.
+   * An unused schedule id. It depends on what is started, not on when, so that its results survive
+   * a change of the time.
    */
   private static String freeId(StartableRunbook runbook, Trigger trigger, Set<String> taken) {
     String hash =
