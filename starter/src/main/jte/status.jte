@@ -24,7 +24,7 @@
           <p class="muted">${words.text(stopped ? "web.status.lost" : "web.status.running.about")}</p>
         @endif
       </div>
-      @template.parts.actions(visit = visit, forms = stopped ? forms.resume(SwitchScope.EVERYTHING, page.everythingPaused().map(it -> it.name()).orElse("")) : forms.killSwitch())
+      @template.parts.actions(visit = visit, forms = page.everythingPaused().map(forms::resume).orElseGet(forms::killSwitch))
     </section>
     <div class="pairs">
       @template.status.switches(visit = visit, page = page)

@@ -16,7 +16,7 @@
           @if(pause.scope() == SwitchScope.RUN)<a class="title" href="${PagePaths.run(pause.name())}">${pause.name()}</a>@else<strong>${pause.name()}</strong>@endif
           <p class="muted">${pause.by()}, ${words.time(pause.since())}: ${pause.reason()}</p>
         </div>
-        @template.parts.actions(visit = visit, forms = forms.resume(pause.scope(), pause.name()))
+        @template.parts.actions(visit = visit, forms = forms.resume(pause))
       </div>
     @else
       <p class="row muted">${words.text("web.status.pauses.none")}</p>

@@ -42,6 +42,20 @@ class SwitchCommandsTest {
   }
 
   @Test
+  void aResumeAtATerminalCountsOnlyForThePauseThatItHasShown() {
+    Instant since = Instant.parse("2027-01-02T03:04:05.678Z");
+    Pause pause = new Pause(SwitchScope.EVERYTHING, "", "ana", "odd", since, List.of());
+    starter.answer(
+        "GET /api/v1/switches", 200, new SwitchesAnswer(false, List.of(pause), List.of()));
+    starter.answer("POST /api/v1/switches", 200, new Answer(true, Text.literal("Counted.")));
+
+    assertThat(starter.runTyping("no", "resume", "--all").code).isNotZero();
+    assertThat(starter.bodies("POST")).isEmpty();
+    assertThat(starter.runTyping("yes", "resume", "--all").err).contains("by ana", "odd");
+    assertThat(starter.sent(SwitchRequest.class).since()).contains(since);
+  }
+
+  @Test
   void freezesSaysWhatIsPausedByWhomWhyAndHowItGoesOn() {
     Pause pause =
         new Pause(SwitchScope.EVERYTHING, "", "ken", "fire", ShownRun.START, List.of("chie"));

@@ -1,17 +1,15 @@
 package dev.tasuki.starter;
 
-import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.client.CallbackWorkflow;
 import dev.tasuki.starter.client.Callbacks;
 import dev.tasuki.starter.delayed.DelayedStartWorkflow;
 import dev.tasuki.starter.delayed.DueStarts;
-import dev.tasuki.starter.delayed.TemporalDelays;
 import dev.tasuki.starter.drill.DrillControl;
 import dev.tasuki.starter.drill.DrillsOfTarget;
 import dev.tasuki.starter.incident.DiagnosesWorkflow;
 import dev.tasuki.starter.incident.IncidentDiagnoses;
-import dev.tasuki.starter.incident.TemporalIncidents;
+import dev.tasuki.starter.pause.CancelledRuns;
 import dev.tasuki.starter.readiness.NightlyReadiness;
 import dev.tasuki.starter.readiness.ReadinessChecks;
 import dev.tasuki.starter.schedule.DueRuns;
@@ -37,14 +35,13 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * What the starter does unasked: it keeps the schedules, and works on them, on call-backs, on
- * delayed starts, on drills and on the diagnoses of incidents once there are any.
+ * delayed starts, on drills, on the diagnoses of incidents and on runs that were cancelled.
  */
 @Context
 final class StarterWorker {
@@ -55,16 +52,14 @@ final class StarterWorker {
   private final ScheduledExecutorService rounds =
       new ScheduledThreadPoolExecutor(
           1, Thread.ofPlatform().name("tasuki-schedules").daemon().factory());
-  private final BooleanSupplier hasWork;
+
   private final ScheduleKeeper keeper;
   private final ScheduleWatch watch;
-  private final TemporalIncidents incidents;
-  private final TemporalDelays delays;
+
   private final Supplier<WorkerFactory> factory;
   private volatile Optional<WorkerFactory> workers = Optional.empty();
 
   StarterWorker(
-      TasukiConfiguration configuration,
       WorkflowClient client,
       HistoryProtection protection,
       ScheduleKeeper keeper,
@@ -74,17 +69,10 @@ final class StarterWorker {
       Provider<ReadinessChecks> checks,
       Provider<Callbacks> callbacks,
       Provider<DrillControl> drills,
-      TemporalIncidents incidents,
       Provider<IncidentDiagnoses> diagnoses,
-      TemporalDelays delays,
+      Provider<CancelledRuns> cancelled,
       Provider<DueStarts> delayed) {
-    this.delays = delays;
-    this.incidents = incidents;
-    this.hasWork =
-        () ->
-            configuration.api().clients().values().stream()
-                    .anyMatch(one -> one.callback().isPresent())
-                || !configuration.incidents().drillTargets().isEmpty();
+
     this.keeper = keeper;
     this.watch = watch;
     this.factory =
@@ -98,6 +86,7 @@ final class StarterWorker {
                 callbacks.get(),
                 drills.get(),
                 diagnoses.get(),
+                cancelled.get(),
                 delayed.get());
   }
 
@@ -137,14 +126,10 @@ final class StarterWorker {
 
   private void round() {
     try {
-      if (hasWork.getAsBoolean() || workers.isPresent() || incidents.any()) {
-        poll();
-      }
-      keeper.keep(this::poll);
+      poll();
+      keeper.keep();
       watch.look();
-      if (workers.isEmpty() && delays.countWaiting() > 0) {
-        poll();
-      }
+
     } catch (RunbookException | StatusRuntimeException e) {
       LOG.warn("schedules and call-backs wait for Temporal: {}", e.getMessage());
     } catch (RuntimeException e) {

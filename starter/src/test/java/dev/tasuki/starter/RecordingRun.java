@@ -179,6 +179,9 @@ public final class RecordingRun implements DynamicWorkflow {
     @Override
     public void leave(String reason) {}
 
+    @Override
+    public void cancel() {}
+
     /** A run for a node whose name begins so has changed something in 1970, and goes on. */
     private static List<RunChange> changes(StartRecord start) {
       return String.valueOf(start.parameters().get("node")).startsWith("changed")

@@ -12,6 +12,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.payload.PayloadEncryption;
 import dev.tasuki.workflows.run.RunInput;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -59,6 +60,9 @@ public final class TemporalHistories implements RunHistories {
 
   @Override
   public Optional<ExecutionStart> beginning(String workflowId, String runId) {
+    if (runId.isEmpty()) {
+      return latest(workflowId).flatMap(id -> beginning(workflowId, id));
+    }
     return kept(beginnings, workflowId + "\n" + runId, () -> readBeginning(workflowId, runId));
   }
 
@@ -80,6 +84,20 @@ public final class TemporalHistories implements RunHistories {
         .map(event -> VersionMarkerUtils.getVersion(event.getMarkerRecordedEventAttributes()))
         .findFirst()
         .orElse(RuleChange.FIRST);
+  }
+
+  private Optional<String> latest(String workflowId) {
+    try {
+      return Optional.of(
+          client.newUntypedWorkflowStub(workflowId).describe().getExecution().getRunId());
+    } catch (RuntimeException e) {
+      Status.Code code = Status.fromThrowable(e).getCode();
+      if (code == Status.Code.NOT_FOUND) {
+        return Optional.empty();
+      }
+      throw new RunbookException(
+          RunbookError.TEMPORAL_UNREACHABLE, Text.of("start.unread", workflowId, code), e);
+    }
   }
 
   private Optional<ExecutionStart> readBeginning(String workflowId, String runId) {
@@ -120,7 +138,13 @@ public final class TemporalHistories implements RunHistories {
               .getDataConverter()
               .fromPayload(payloads.getPayloads(0), RunInput.class, RunInput.class);
       return Optional.of(
-          new ExecutionStart.Input(input.start(), input.runbook(), input.carried().isPresent()));
+          new ExecutionStart.Input(
+              input.start(),
+              input.runbook(),
+              input.carried().isPresent(),
+              input.runbook().digest(),
+              // The converter opens an encrypted value only if its proof is good.
+              input.descent().filter(_ -> PayloadEncryption.isEncrypted(payloads.getPayloads(0)))));
     } catch (DataConverterException e) {
       // Somebody else's workflow: it is refused as one that did not begin with a start.
       return Optional.empty();

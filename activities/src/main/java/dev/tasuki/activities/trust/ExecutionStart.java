@@ -1,5 +1,6 @@
 package dev.tasuki.activities.trust;
 
+import dev.tasuki.protocol.activity.Descent;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
@@ -33,11 +34,16 @@ public record ExecutionStart(
    *
    * @param carried whether it carries state over from an earlier execution
    * @param digest the definition's digest, computed once
+   * @param descent present only if a proof covers the input
    */
   public record Input(
-      Signed<StartRecord> start, PinnedRunbook runbook, boolean carried, String digest) {
+      Signed<StartRecord> start,
+      PinnedRunbook runbook,
+      boolean carried,
+      String digest,
+      Optional<Descent> descent) {
     public Input(Signed<StartRecord> start, PinnedRunbook runbook, boolean carried) {
-      this(start, runbook, carried, runbook.digest());
+      this(start, runbook, carried, runbook.digest(), Optional.empty());
     }
 
     public Input(Signed<StartRecord> start, PinnedRunbook runbook) {

@@ -9,7 +9,10 @@ import java.util.Optional;
  * TEMPORAL_UNREACHABLE} if Temporal does not respond.
  */
 public interface RunHistories {
-  /** Returns the start of an execution; empty if Temporal does not have it, or no longer does. */
+  /**
+   * Returns the start of an execution; empty if Temporal does not have it, or no longer does. An
+   * empty run id means the latest.
+   */
   Optional<ExecutionStart> beginning(String workflowId, String runId);
 
   /** Returns the start of the child with this workflow id; empty if the history has none. */

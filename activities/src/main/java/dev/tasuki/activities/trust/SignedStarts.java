@@ -6,6 +6,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.Descent;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signature.Verifier;
@@ -71,6 +72,20 @@ final class SignedStarts {
     return origin;
   }
 
+  /** The first execution of a run, or its latest if Temporal has deleted that. */
+  Caller executionOf(RunReference run) {
+    String runId =
+        histories
+            .beginning(run.workflowId(), run.firstRunId())
+            .or(() ->
+                histories
+                    .beginning(run.workflowId(), "")
+                    .filter(it -> it.firstRunId().equals(run.firstRunId())))
+            .map(ExecutionStart::runId)
+            .orElse(run.firstRunId());
+    return new Caller(run.workflowId(), runId);
+  }
+
   /** Returns the root of a run that {@link #of} has verified; empty if it has no parent. */
   Optional<RunReference> root(Caller caller) {
     return ancestors(caller).reversed().stream().findFirst();
@@ -80,6 +95,10 @@ final class SignedStarts {
   List<RunReference> ancestors(Caller caller) {
     List<RunReference> ancestors = new ArrayList<>();
     ExecutionStart run = beginning(caller.workflowId(), caller.runId());
+    Optional<Descent> descent = descentIfCut(run);
+    if (descent.isPresent()) {
+      return descent.get().ancestors();
+    }
     while (run.parent().isPresent()) {
       run = beginning(run.parent().get().workflowId(), run.parent().get().runId());
       ancestors.add(new RunReference(run.workflowId(), run.firstRunId(), run.type()));
@@ -87,9 +106,15 @@ final class SignedStarts {
     return ancestors;
   }
 
-  /** The failover version under which a verified run began, or the one at its root. */
+  /**
+   * The failover version under which a verified run began, or the one at its root. If Temporal has
+   * deleted that, it is the lowest that a global namespace can have.
+   */
   long failoverVersion(Caller caller) {
     ExecutionStart run = beginning(caller.workflowId(), caller.runId());
+    if (isCut(run, 0)) {
+      return 1;
+    }
     while (run.parent().isPresent()) {
       run = beginning(run.parent().get().workflowId(), run.parent().get().runId());
     }
@@ -105,10 +130,42 @@ final class SignedStarts {
   private StartRecord proven(ExecutionStart run) {
     StartRecord start = proven.getIfPresent(run);
     if (start == null) {
-      start = prove(run, 0);
+      start = descentIfCut(run).map(it -> prove(run, it)).orElseGet(() -> prove(run, 0));
       proven.put(run, start);
     }
     return start;
+  }
+
+  /**
+   * Present if Temporal's retention has cut the way to the signed start, and the run carries it.
+   */
+  private Optional<Descent> descentIfCut(ExecutionStart run) {
+    Optional<String> parent = run.parent().map(ExecutionStart.Parent::runId);
+    return run.input()
+        .flatMap(ExecutionStart.Input::descent)
+        .filter(it -> it.fits(carried(run), run.firstRunId(), parent) && isCut(run, 0));
+  }
+
+  private boolean isCut(ExecutionStart run, int depth) {
+    return histories.beginning(run.workflowId(), run.firstRunId()).isEmpty()
+        || (depth < DEEPEST
+            && run.parent()
+                .filter(by ->
+                    histories
+                        .beginning(by.workflowId(), by.runId())
+                        .map(parent -> isCut(parent, depth + 1))
+                        .orElse(true))
+                .isPresent());
+  }
+
+  /** The proof of the input shows that runs have made each link, so only the root is in doubt. */
+  private StartRecord prove(ExecutionStart run, Descent descent) {
+    StartRecord root = verifier.verify(descent.start());
+    checkStartTime(descent.began(), root);
+    if (descent.ancestors().isEmpty()) {
+      same("start.part.start", root, origin(run).start());
+    }
+    return root;
   }
 
   /**
@@ -139,7 +196,10 @@ final class SignedStarts {
     Origin origin = origin(run);
     if (run.parent().isEmpty()) {
       verifier.verify(run.input().orElseThrow().start());
-      checkStartTime(run, origin.start());
+      // A reset copies the first event, and Temporal later deletes the execution that it has
+      // replaced.
+      checkStartTime(
+          histories.beginning(run.workflowId(), run.firstRunId()).orElse(run).at(), origin.start());
       return origin.start();
     }
     if (depth == DEEPEST) {
@@ -180,11 +240,7 @@ final class SignedStarts {
     return new Origin(start, input.runbook());
   }
 
-  private void checkStartTime(ExecutionStart run, StartRecord start) {
-    Instant at =
-        run.runId().equals(run.firstRunId())
-            ? run.at()
-            : beginning(run.workflowId(), run.firstRunId()).at();
+  private static void checkStartTime(Instant at, StartRecord start) {
     if (at.isBefore(start.at().minus(CLOCKS)) || at.isAfter(start.at().plus(LONGEST_START))) {
       throw unproven(Text.of("start.expired", start.at(), at, LONGEST_START.toMinutes()));
     }

@@ -66,7 +66,7 @@ public final class StandingCheck {
 
   /** Counts a use of the newest standing approval that covers the gate, or says why none does. */
   public StandingClaim.Verdict claim(StandingClaim claim) {
-    Caller caller = caller(claim);
+    Caller caller = starts.executionOf(claim.run());
     StartRecord start = starts.signed(caller);
     RunReference root = starts.root(caller).orElse(claim.run());
     if (judge.settings().rule(root.runbook(), start.target().name()).isEmpty()) {
@@ -114,7 +114,8 @@ public final class StandingCheck {
     StandingRecord request = approval.request().body();
     List<String> grantors = quorum(inForce(approval, watch.clock().instant()), claim.gate());
     checkBounds(request, start, claim.changes());
-    if (claim.attended() || starts.ancestors(caller(claim)).stream().anyMatch(this::isAttended)) {
+    if (claim.attended()
+        || starts.ancestors(starts.executionOf(claim.run())).stream().anyMatch(this::isAttended)) {
       throw outside(request.id(), Text.of("standing.outside.attended"));
     }
     if (claim.doubt().isPresent()) {
@@ -144,10 +145,6 @@ public final class StandingCheck {
         .journal()
         .append(StandingEntries.use(proof, after.useBy(key(root)).orElseThrow(), judge.verifier()));
     return proof;
-  }
-
-  private static Caller caller(StandingClaim claim) {
-    return new Caller(claim.run().workflowId(), claim.run().firstRunId());
   }
 
   /**

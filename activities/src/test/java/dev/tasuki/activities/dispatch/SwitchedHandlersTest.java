@@ -17,9 +17,11 @@ import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.FailureDetails;
+import dev.tasuki.protocol.failover.Replication;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.values.message.Text;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,7 @@ class SwitchedHandlersTest {
   private final RecordingHandler handler = new RecordingHandler();
   private final RecordingCredentials credentials = new RecordingCredentials();
   private Switches switches = _ -> {};
+  private Replication replication = Replication.NONE;
 
   @AutoClose
   private final ThroughTemporal temporal =
@@ -47,7 +50,17 @@ class SwitchedHandlersTest {
                   Set.of()),
               List.of(),
               credentials,
-              change -> switches.check(change),
+              new Switches() {
+                @Override
+                public void check(Change change) {
+                  switches.check(change);
+                }
+
+                @Override
+                public Replication replication() {
+                  return replication;
+                }
+              },
               List.of(),
               Optional.empty(),
               Optional.empty(),
@@ -90,6 +103,22 @@ class SwitchedHandlersTest {
   @Test
   void whatIsPausedIsNotTouched() {
     assertThat(stoppedAt(1)).isEqualTo(new Standstill(7, false));
+    assertThat(handler.acted).isZero();
+  }
+
+  /** A probe proves nothing while the old side may still act. */
+  @Test
+  void afterAFailoverAChangeWaitsForThePauseBeforeItIsProbed() {
+    replication =
+        new Replication(true, 2, "b", List.of("a", "b"), List.of(Instant.EPOCH, Instant.EPOCH));
+    assertThat(stoppedAt(1).midway()).isFalse();
+
+    FailureDetails afterThePause =
+        ThroughTemporal.failureOf(
+            catchThrowable(() ->
+                temporal.call("kubernetes.cordon", Calls.of("node", "n1"), ActionAnswer.class)));
+
+    assertThat(afterThePause.code()).isEqualTo(RunbookError.RUN_RESET.id());
     assertThat(handler.acted).isZero();
   }
 

@@ -6,6 +6,7 @@ import static dev.tasuki.activities.trust.Verdicts.refused;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.Descent;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signature.SigningKeys;
@@ -13,8 +14,10 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class LineageTest {
@@ -204,6 +207,54 @@ class LineageTest {
     Forgery forged = new Forgery();
     refused(goingOn(forged, Optional.of(first(forged, true))), "began with something to remember");
     refused(goingOn(new Forgery(), Optional.empty()), "Temporal has no execution run-0");
+  }
+
+  /** Temporal has deleted the first execution, and the run carries this descent. */
+  private static Forgery afterTheRetention(Function<Forgery, Descent> descent) {
+    Forgery run = new Forgery();
+    run.firstRunId = "run-0";
+    run.put(
+        new ExecutionStart(
+            Forgery.RUN,
+            "run-1",
+            run.runbook.definition().id(),
+            Forgery.QUEUE,
+            "run-0",
+            Forgery.NOW.plus(Duration.ofDays(90)),
+            Optional.of(
+                new ExecutionStart.Input(
+                    run.signed,
+                    run.runbook,
+                    true,
+                    run.runbook.digest(),
+                    Optional.of(descent.apply(run)))),
+            "",
+            Optional.empty(),
+            0));
+    return run;
+  }
+
+  @Test
+  void aRunOutlivesItsFirstExecutionIfItCarriesItsOwnSignedStart() {
+    Instant now = Forgery.NOW;
+    allowed(afterTheRetention(run -> new Descent(run.signed, now, List.of(), "run-0")));
+    refused(
+        afterTheRetention(run -> new Descent(run.signed, now, List.of(), "another")),
+        "Temporal has no execution run-0");
+    refused(
+        afterTheRetention(
+            run -> new Descent(run.signed, now.plusSeconds(3_600), List.of(), "run-0")),
+        "15 minutes");
+    Signed<StartRecord> other =
+        Forgery.KEYS.signer().sign(Forgery.start(Forgery.RUN, Forgery.RUNBOOK, Mode.DIAGNOSE));
+    refused(
+        afterTheRetention(_ -> new Descent(other, now, List.of(), "run-0")),
+        "the start is another");
+    assertThatThrownBy(() ->
+            allowed(
+                afterTheRetention(
+                    run -> new Descent(Signed.unsigned(run.start), now, List.of(), "run-0"))))
+        .hasMessageContaining("sign");
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.ServerCommand;
 import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.protocol.command.UserCommand;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,11 @@ abstract class SwitchCommand extends ServerCommand {
     return Optional.empty();
   }
 
+  /** When the pause began that the user means to end. */
+  Optional<Instant> since() {
+    return Optional.empty();
+  }
+
   @Override
   public ExitCode execute() {
     int named = (run == null ? 0 : 1) + (target == null ? 0 : 1) + (all ? 1 : 0);
@@ -58,6 +64,7 @@ abstract class SwitchCommand extends ServerCommand {
             all,
             reason,
             UUID.randomUUID().toString(),
-            failover()));
+            failover(),
+            since()));
   }
 }

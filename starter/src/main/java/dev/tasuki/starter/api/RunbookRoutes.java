@@ -11,6 +11,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
+import dev.tasuki.starter.schedule.Schedules;
 import dev.tasuki.starter.standing.StandingForecasts;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;
@@ -35,8 +36,15 @@ final class RunbookRoutes {
   private final Allowances allowances;
   private final Audit audit;
   private final StandingForecasts standing;
+  private final Schedules schedules;
 
-  RunbookRoutes(Runbooks runbooks, Allowances allowances, Audit audit, StandingForecasts standing) {
+  RunbookRoutes(
+      Runbooks runbooks,
+      Allowances allowances,
+      Audit audit,
+      StandingForecasts standing,
+      Schedules schedules) {
+    this.schedules = schedules;
     this.standing = standing;
     this.audit = audit;
     this.allowances = allowances;
@@ -70,7 +78,11 @@ final class RunbookRoutes {
       List<String> loaded =
           Stream.concat(answer.runbooks().added().stream(), answer.runbooks().changed().stream())
               .toList();
-      return answer.noting(standing.afterChangeOf(loaded, caller));
+      return answer.noting(
+          Stream.concat(
+                  standing.afterChangeOf(loaded, caller).stream(),
+                  schedules.afterChangeOf(loaded, caller).stream())
+              .toList());
     } catch (RunbookException e) {
       audit.refused("command", caller.name(), "reload", e);
       throw e;

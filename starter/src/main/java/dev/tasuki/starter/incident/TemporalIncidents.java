@@ -74,11 +74,6 @@ public final class TemporalIncidents {
     return ofWorker(() -> client.view(incident));
   }
 
-  /** Whether one was ever opened. Asks no worker. */
-  public boolean any() {
-    return ofServer(() -> client.describe(IncidentRegister.ID)).isPresent();
-  }
-
   /** Oldest first. */
   public List<ListedIncident> listed() {
     return ofWorker(client::listed);

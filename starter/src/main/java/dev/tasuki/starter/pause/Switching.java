@@ -9,6 +9,7 @@ import dev.tasuki.protocol.api.SwitchesAnswer;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.pause.Failover;
+import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signed.Answer;
@@ -26,8 +27,10 @@ import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,6 +87,7 @@ public final class Switching {
       boolean pause = pauses(request.action());
       SwitchRecord order = order(person, request, pause);
       switches.ready();
+      request.since().filter(_ -> !pause).ifPresent(since -> checkSeen(order, since));
       Answer answer =
           temporal.update(
               SwitchesWorkflow.ID, SwitchesWorkflow.SWITCH, order.clickId(), signer.sign(order));
@@ -95,6 +99,19 @@ public final class Switching {
     } catch (RunbookException e) {
       audit.refused("switch", person.name(), Bounded.line(request.toString(), 200), e);
       throw e;
+    }
+  }
+
+  /** The order has its time already, and the board refuses it if another pause comes after that. */
+  private void checkSeen(SwitchRecord resume, Instant since) {
+    Optional<Pause> later =
+        switches
+            .board()
+            .pause(resume.scope(), resume.name())
+            .filter(it -> it.since().isAfter(since));
+    if (later.isPresent()) {
+      throw new RunbookException(
+          RunbookError.QUESTION_CHANGED, Text.of("pause.not-as-seen", later.get().withWayOn()));
     }
   }
 

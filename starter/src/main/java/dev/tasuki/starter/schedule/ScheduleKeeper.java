@@ -51,19 +51,15 @@ public final class ScheduleKeeper {
   /**
    * One round. It asks Temporal nothing while the runbooks are the same and the last round, not
    * long ago, found all as written.
-   *
-   * @param ifAny is run first where there is a schedule
    */
-  public void keep(Runnable ifAny) {
+  public void keep() {
     List<StartableRunbook> inForce = runbooks.allVariants();
     Instant now = clock.instant();
     if (inForce.equals(settledFor) && now.isBefore(settledUntil)) {
       return;
     }
     SortedMap<String, WantedSchedule> all = wanted.all();
-    if (!all.isEmpty() || wanted.mayLackAny()) {
-      ifAny.run();
-    }
+
     // Without a commit in force, the team's runbooks are unknown, and not gone.
     boolean complete = runbooks.leftOut().isEmpty() && !runbooks.state().lacksFiles();
     List<Adjustment> needed =

@@ -83,6 +83,26 @@ public final class Schedules {
         .toList();
   }
 
+  /** Which schedules of these runbooks a reload has left paused, for whoever has asked for it. */
+  public List<Text> afterChangeOf(List<String> runbooks, Person person) {
+    List<WantedSchedule> changed =
+        visibleTo(person).filter(one -> runbooks.contains(one.runbook())).toList();
+    if (changed.isEmpty()) {
+      return List.of();
+    }
+    try {
+      Map<String, String> notes = temporal.pauses(wanted.all(), wanted::isLeftOut, clock.instant());
+      return changed.stream()
+          .filter(one -> notes.containsKey(one.id()))
+          .map(one ->
+              Text.of(
+                  "scheduled.reload.paused", one.name(), Bounded.line(notes.get(one.id()), 500)))
+          .toList();
+    } catch (RunbookException e) {
+      return List.of(Text.of("scheduled.reload.unknown", e.text()));
+    }
+  }
+
   private static boolean isUnhealthy(
       WantedSchedule one, ScheduleLog log, ScheduleOutlooks outlooks) {
     return log.problems().latest().isPresent()
@@ -167,6 +187,13 @@ public final class Schedules {
         throw new RunbookException(RunbookError.SWITCH_REFUSED, Text.of("schedule.stays-paused"));
       }
       String reason = Bounded.whole("reason", request.reason(), 400);
+      if (!request.paused() && request.seen().isPresent()) {
+        String note = summary(one, outlooks()).note();
+        if (!note.isEmpty() && !note.equals(request.seen().get())) {
+          throw new RunbookException(
+              RunbookError.QUESTION_CHANGED, Text.of("pause.not-as-seen", note));
+        }
+      }
       if (!temporal.pause(one.id(), request.paused(), person.name() + ": " + reason)) {
         throw unknown(request.id());
       }

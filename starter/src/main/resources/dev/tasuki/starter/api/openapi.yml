@@ -1045,6 +1045,7 @@ components:
         target: { type: string, description: "Name of a cluster or account." }
         everything: { type: boolean, default: false, description: "The kill switch. Resuming needs two users." }
         failover: { type: integer, format: int64, description: "Only to resume: confirms the failover with this version." }
+        since: { type: string, format: date-time, description: "Only to resume: when the pause began that the user has seen. The request is refused if a later pause has taken its place." }
         reason: { type: string, maxLength: 1000, description: "Required to pause." }
         clickId: { $ref: "#/components/schemas/ClickId" }
     FreezeRequest:
@@ -1747,6 +1748,7 @@ components:
         id: { type: string }
         paused: { type: boolean }
         reason: { type: string, maxLength: 400 }
+        seen: { type: string, description: "Only to resume: the note of the pause that the user has seen. The request is refused if the schedule has another." }
     ReadinessReport:
       type: object
       description: "The numbers count pairs of runbook and target."

@@ -5,6 +5,7 @@ import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import dev.tasuki.workflows.run.ChildRuns;
 import dev.tasuki.workflows.run.RunInput;
+import dev.tasuki.workflows.run.RunOperations;
 import dev.tasuki.workflows.run.RunOutcome;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -44,10 +45,7 @@ final class SimulatedChild implements Operation {
 
   private void ended(RunOutcome outcome) {
     if (order.await()) {
-      reportSoon(
-          run.orElseThrow().cancelled()
-              ? ChildRuns.cancelled(order)
-              : ChildRuns.ended(order, outcome));
+      reportSoon(ChildRuns.ended(order, outcome));
     }
   }
 
@@ -57,6 +55,7 @@ final class SimulatedChild implements Operation {
 
   @Override
   public void cancel() {
-    run.ifPresentOrElse(SimulatedRun::cancel, () -> report.accept(ChildRuns.cancelled(order)));
+    run.ifPresentOrElse(
+        it -> it.signal(RunOperations::cancel), () -> report.accept(ChildRuns.cancelled(order)));
   }
 }

@@ -41,7 +41,7 @@ public final class SimulatedRun {
   private final Map<String, Operation> operations = new HashMap<>();
   private final Set<String> timers = new HashSet<>();
   private boolean working;
-  private boolean cancelled;
+
   private boolean over;
 
   SimulatedRun(
@@ -94,19 +94,6 @@ public final class SimulatedRun {
         work();
       }
     });
-  }
-
-  void cancel() {
-    clock.soon(() -> {
-      if (!cancelled) {
-        cancelled = true;
-        take(new Event.CancelRequested(""));
-      }
-    });
-  }
-
-  boolean cancelled() {
-    return cancelled;
   }
 
   void take(Event event) {

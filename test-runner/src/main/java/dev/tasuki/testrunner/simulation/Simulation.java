@@ -71,7 +71,8 @@ public final class Simulation {
         sent.carried(),
         sent.tags(),
         sent.altered(),
-        sent.doubt());
+        sent.doubt(),
+        Optional.empty());
   }
 
   public Optional<SimulatedRun> findOpen(String workflowId) {

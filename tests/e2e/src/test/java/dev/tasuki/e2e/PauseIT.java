@@ -11,13 +11,17 @@ import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.lock.LockWorkflow;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
+import io.temporal.api.enums.v1.WorkflowExecutionStatus;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -93,6 +97,34 @@ final class PauseIT {
     Recovery.done(turn(sandbox, "taro", "resume", target));
     recovery.assertReplacedOnce(recovery.awaitEnd(run));
     assertThat(sandbox.kubernetes().effects().repeated()).isEmpty();
+  }
+
+  @Test
+  void aCancellationInTemporalPausesADrainAndErasesNoLock(Sandbox sandbox) {
+    Recovery recovery = Recovery.ofSomeNode(sandbox);
+    String run = recovery.beginBlocked();
+    try (Frontend temporal = new Frontend(sandbox)) {
+      RunView before = recovery.await(run, "has a lock", it -> !it.open().locks().isEmpty());
+      List<String> others =
+          List.of(SwitchesWorkflow.ID, LockWorkflow.idOf(before.open().locks().getFirst().key()));
+      others.forEach(id -> temporal.client().newUntypedWorkflowStub(id).cancel());
+      temporal.client().newUntypedWorkflowStub(run).cancel();
+
+      RunView held =
+          recovery.await(
+              run,
+              "has stopped its drain",
+              it -> it.steps().stream().anyMatch(step -> step.detail().contains("is paused by")));
+      sandbox.allowEvictions();
+
+      assertThat(held.open().held()).map(HeldStep::path).containsExactly(HeldStep.CANCELLATION);
+      assertThat(recovery.evictions()).isEmpty();
+      assertThat(others)
+          .map(id -> temporal.client().newUntypedWorkflowStub(id).describe().getStatus())
+          .containsOnly(WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING);
+    }
+    assertThat(new Cli(sandbox, "taro").say("retry", run)).contains("has let the run go on");
+    recovery.assertReplacedOnce(recovery.awaitEnd(run));
   }
 
   @Test

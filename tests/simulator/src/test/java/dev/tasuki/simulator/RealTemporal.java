@@ -10,12 +10,14 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.CancelledRun;
 import dev.tasuki.protocol.activity.EvidenceRequest;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.protocol.approval.GateRequest;
 import dev.tasuki.protocol.lock.LockAnswer;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.protocol.notice.PageRequest;
+import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.testrunner.simulation.SimulatedClock;
 import dev.tasuki.values.time.LoadAwareDeadline;
@@ -90,6 +92,9 @@ final class RealTemporal implements Engine, AutoCloseable {
           throw HolderWatch.allThere();
         };
     worker.registerActivitiesImplementations(watch, (DynamicActivity) this::execute);
+    workers
+        .newWorker(TaskQueues.STARTER)
+        .registerActivitiesImplementations((DynamicActivity) this::execute);
     workers.start();
   }
 
@@ -135,6 +140,8 @@ final class RealTemporal implements Engine, AutoCloseable {
       case ActivityNames.TARGET -> TargetRequest.class;
       case ActivityNames.PAGE -> PageRequest.class;
       case ActivityNames.CANCELLER -> RunReference.class;
+      case ActivityNames.PAUSE_CANCELLED -> CancelledRun.class;
+      case ActivityNames.SWITCHES -> SwitchWait.class;
       case ActivityNames.EVIDENCE -> EvidenceRequest.class;
       default -> ActionCall.class;
     };

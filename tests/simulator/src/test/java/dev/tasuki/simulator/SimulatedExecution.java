@@ -4,8 +4,10 @@ import com.google.common.collect.Comparators;
 import dev.tasuki.activities.trust.ExecutionStart;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.Descent;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.run.RollbackPreview;
 import dev.tasuki.testrunner.simulation.SimulatedClock;
 import dev.tasuki.values.json.Json;
@@ -94,6 +96,11 @@ final class SimulatedExecution {
     return reference.workflowId();
   }
 
+  Optional<Descent> descent() {
+    return input.descentOf(
+        ids.first(), start.parent().map(ExecutionStart.Parent::runId), start.at());
+  }
+
   boolean isOpen() {
     return open.get();
   }
@@ -159,7 +166,10 @@ final class SimulatedExecution {
         && (it.command().body().undo() || it.command().body().wayOn() == WayOn.UNDO)) {
       scene.statements.previews.put(id(), RollbackPreview.of(run.view().changes()));
     }
-    if (event instanceof Event.Commanded || event instanceof Event.Decided) {
+    if (event instanceof Event.Decided
+        || (event instanceof Event.Commanded it
+            && !(it.command().body().step().equals(HeldStep.CANCELLATION)
+                && it.command().body().wayOn() == WayOn.RETRY))) {
       scene.failover.answered(id());
     }
     take(event);
@@ -193,8 +203,15 @@ final class SimulatedExecution {
   private void handleInbox() {
     while (!inbox.isEmpty() && isOpen()) {
       Event next = inbox.removeFirst();
+      boolean wasEnding = interpreter().memory().ending.isPresent();
       List<RunOrder> orders = interpreter().handle(next, scene.now());
       state().doubts.learn(next, orders, scene.now());
+      Invariant.APPROVED.require(
+          !(next instanceof Event.CancelledOutside)
+              || wasEnding
+              || interpreter().memory().ending.isEmpty(),
+          "a cancellation that nobody has signed ends a run",
+          id());
       append(new Entry(scene.now(), Optional.of(next), orders));
       orders.forEach(this::queue);
     }
@@ -257,7 +274,9 @@ final class SimulatedExecution {
       temporal
           .succeed(
               this,
-              input.goingOn(Json.read(Json.write(carried), Carried.class)),
+              input
+                  .goingOn(Json.read(Json.write(carried), Carried.class))
+                  .with(descent().map(it -> it.forNext(ids.first()))),
               Optional.empty(),
               state().doubts.copy())
           .begin();
@@ -276,7 +295,9 @@ final class SimulatedExecution {
         database.put(
             cancellations,
             child.id(),
-            () -> database.soon(() -> temporal.cancel(child.start().workflowId())));
+            () ->
+                database.soon(() ->
+                    temporal.update(child.start().workflowId(), new Event.CancelledByParent())));
         Lineage lineage =
             Lineages.forChild(interpreter().lineage(), reference, ids.current(), child.await());
         database.soon(() -> temporal.startChild(this, child, lineage));
@@ -336,7 +357,7 @@ final class SimulatedExecution {
         .pending
         .forEach((id, it) -> {
           if (it.purpose() == Purpose.CHILD) {
-            cancel(id);
+            database.soon(() -> temporal.cancel(it.subject()));
           }
         });
   }
@@ -347,12 +368,12 @@ final class SimulatedExecution {
 
   boolean wasCancelled() {
     return history.stream()
-        .anyMatch(entry -> entry.event.orElse(null) instanceof Event.CancelRequested);
+        .anyMatch(entry -> entry.event.orElse(null) instanceof Event.CancelledOutside);
   }
 
   /** Temporal suggests that the run continue as new. */
   boolean rest() {
-    if (wasCancelled() || interpreter().awaitsChildren()) {
+    if (interpreter().awaitsChildren()) {
       return false;
     }
     interpreter().rest();
@@ -380,6 +401,7 @@ final class SimulatedExecution {
             it instanceof Event.LockTold
                 || it instanceof Event.Switched
                 || it instanceof Event.SwitchLifted
+                || it instanceof Event.CancelledByParent
                 || it instanceof Event.LeaveRequested)
         .forEach(signal -> temporal.signal(id(), signal));
     next.resume();

@@ -2,14 +2,18 @@ package dev.tasuki.simulator;
 
 import com.google.common.collect.Comparators;
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.protocol.activity.CancelledRun;
 import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.protocol.pause.SwitchWaits;
 import dev.tasuki.runs.pause.Failover;
+import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signed.FreezeRecord;
+import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.worker.pause.FreezeCalendar;
 import dev.tasuki.worker.pause.PauseMemory;
 import dev.tasuki.worker.pause.SwitchWatch;
@@ -18,9 +22,11 @@ import dev.tasuki.workflows.interpreter.protocol.Event;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -45,6 +51,7 @@ final class SimulatedSwitches {
 
   private final SortedMap<String, Signed<SwitchRecord>> toRuns = new TreeMap<>();
   private final SortedSet<String> waiting = new TreeSet<>();
+  private final Set<String> cancelled = new HashSet<>();
   private Switchboard board;
   private int liftedAt;
   private Instant failoverEnds = Instant.MIN;
@@ -76,6 +83,54 @@ final class SimulatedSwitches {
           if (scope == SwitchScope.RUN) {
             toRuns.put(name, order);
             scene.engine.signal(name, new Event.Switched(order));
+          }
+        });
+  }
+
+  /** Does what a starter does for a run that was cancelled in Temporal. */
+  CancelledRun turn(CancelledRun run) {
+    String name = run.workflowId();
+    if (run.paused() ? since.containsKey(name) : !cancelled.remove(name)) {
+      return run;
+    }
+    Signed<SwitchRecord> order =
+        Scene.sign(
+            new SwitchRecord(
+                SwitchScope.RUN,
+                name,
+                run.paused(),
+                new Person(Pause.BY_CANCELLATION, List.of()),
+                "cancelled",
+                scene.click(),
+                scene.now()));
+    board = board.with(order);
+    toRuns.put(name, order);
+    scene.engine.signal(name, new Event.Switched(order));
+    if (run.paused()) {
+      cancelled.add(name);
+      since.put(name, scene.now());
+      resumeIfForgotten(name);
+    } else {
+      since.remove(name);
+      liftedAt = board.revision();
+      tellWaitingRuns();
+    }
+    return run;
+  }
+
+  /** A run that was terminated or set back no longer asks, so a member ends its pause by hand. */
+  private void resumeIfForgotten(String run) {
+    scene.clock.after(
+        Duration.ofMinutes(1),
+        () -> {
+          boolean asks =
+              scene.engine.questions(run).stream()
+                  .flatMap(it -> it.open().held().stream())
+                  .anyMatch(it -> it.path().equals(HeldStep.CANCELLATION));
+          if (asks) {
+            resumeIfForgotten(run);
+          } else {
+            var _ = turn(new CancelledRun(run, false));
           }
         });
   }

@@ -117,7 +117,8 @@ final class SimulatedTemporal implements Engine {
                     input.start(),
                     input.runbook(),
                     input.carried().isPresent(),
-                    signed.definitionDigest())),
+                    signed.definitionDigest(),
+                    input.descent())),
             "",
             parent,
             scene.failover.replication().version());
@@ -139,7 +140,8 @@ final class SimulatedTemporal implements Engine {
       database.soon(() -> parent.take(ChildRuns.started(order)));
     }
     start(
-        RunInput.ofChild(order, false, Optional.of(lineage), Optional.empty()),
+        RunInput.ofChild(order, false, Optional.of(lineage), Optional.empty())
+            .with(parent.descent().map(it -> it.forChild(parent.reference, parent.ids.current()))),
         Optional.of(new ExecutionStart.Parent(parent.id(), parent.ids.current())));
   }
 
@@ -148,8 +150,7 @@ final class SimulatedTemporal implements Engine {
     advanced = scene.now();
     Awaited by = awaited.get(run.id());
     if (by != null) {
-      Event end =
-          run.wasCancelled() ? ChildRuns.cancelled(by.order) : ChildRuns.ended(by.order, outcome);
+      Event end = ChildRuns.ended(by.order, outcome);
       database.soon(() -> by.parent.take(end));
     }
     database.after(Duration.ofMinutes(1), () -> locks.bury(run.reference));
@@ -208,7 +209,7 @@ final class SimulatedTemporal implements Engine {
   public void cancel(String id) {
     open(id)
         .filter(run -> !run.wasCancelled())
-        .ifPresent(run -> run.take(new Event.CancelRequested("")));
+        .ifPresent(run -> run.take(new Event.CancelledOutside("")));
   }
 
   @Override
@@ -262,7 +263,11 @@ final class SimulatedTemporal implements Engine {
 
   @Override
   public Optional<ExecutionStart> beginning(String workflowId, String runId) {
-    return Optional.ofNullable(beginnings.get(runId));
+    // Its retention is so short that it deletes a first execution as soon as another follows.
+    boolean continued = open(workflowId).flatMap(run -> run.input.carried()).isPresent();
+    return Optional.ofNullable(beginnings.get(runId))
+        .or(() -> open(workflowId).filter(_ -> runId.isEmpty()).map(run -> run.start))
+        .filter(it -> !continued || !it.runId().equals(it.firstRunId()));
   }
 
   @Override

@@ -28,6 +28,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.CancelledRun;
 import dev.tasuki.protocol.activity.Canceller;
 import dev.tasuki.protocol.activity.SharedAnswer;
 import dev.tasuki.protocol.activity.SharedCall;
@@ -283,6 +284,8 @@ final class SimulatedWorker {
                 ActivityNames.PAGE, PageRequest.class, it -> new Paged(it.groups(), List.of())),
             EngineActivity.of(
                 ActivityNames.CANCELLER, RunReference.class, _ -> new Canceller("operator")),
+            EngineActivity.of(
+                ActivityNames.PAUSE_CANCELLED, CancelledRun.class, scene.switches::turn),
             EngineActivity.of(
                 ActivityNames.STANDING_CLAIM,
                 StandingClaim.class,

@@ -97,7 +97,9 @@ final class Statements {
         if (held.unknown()) {
           retriedInDoubt.add(step);
         }
-        retried(step, held);
+        if (!held.path().equals(HeldStep.CANCELLATION)) {
+          retried(step, held);
+        }
       }
       case SKIP -> {
         if (!held.unknown()) {

@@ -172,7 +172,7 @@ final class UnattendedRunsTest {
     asksOnly(
         play(
             runbook("first", late, fix("fix")),
-            runbook("child", why("unconfirmed"), "{ id: slow, wait: 2m }")),
+            runbook("child", "{ id: slow, wait: 2m }", why("confirmed"))),
         "fix",
         NO_RESULT);
   }
@@ -267,6 +267,21 @@ final class UnattendedRunsTest {
     deviations.put(AFTER_THE_DIAGNOSIS, stop);
 
     asksNobody(play(runbook("first", changes, fix("fix"))));
+  }
+
+  /** The simulated Temporal has deleted the parent's first execution by then. */
+  @Test
+  void theChildOfALongRunIsTracedToItsSignedStart() throws IOException {
+    deviations.put(AFTER_THE_DIAGNOSIS, "continues-as-new 1");
+    String change = "{ id: set, action: store.safe, with: { host: a, value: x } }";
+
+    Play play =
+        play(
+            runbook("first", why("confirmed"), "{ id: rest, wait: 2m }", CALL, fix("fix")),
+            runbook("child", change));
+
+    asksNobody(play);
+    assertThat(play.scene().targets.effects).as(play::report).hasSize(2);
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.signature.HistoryKeys;
+import dev.tasuki.workflows.handler.OutsideCancellations;
 import dev.tasuki.workflows.payload.TasukiData;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.client.WorkflowClientOptions;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** How one starter or worker writes to Temporal and reads from it. Thread-safe. */
 public final class HistoryProtection {
@@ -77,7 +79,9 @@ public final class HistoryProtection {
 
   /** What every factory of workers needs, besides such a client. */
   public WorkerInterceptor[] workerInterceptors() {
-    return proofs.map(SignalProofs::new).stream().toArray(WorkerInterceptor[]::new);
+    return Stream.concat(
+            proofs.map(SignalProofs::new).stream(), Stream.of(new OutsideCancellations()))
+        .toArray(WorkerInterceptor[]::new);
   }
 
   /**

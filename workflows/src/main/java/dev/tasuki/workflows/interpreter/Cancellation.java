@@ -1,33 +1,57 @@
 package dev.tasuki.workflows.interpreter;
 
 import dev.tasuki.protocol.activity.Canceller;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.ServiceCall;
 import dev.tasuki.workflows.interpreter.context.StepTree;
+import dev.tasuki.workflows.interpreter.holds.CancellationQuestion;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 
-/** Rolls back a run that was cancelled directly in Temporal, and looks up who cancelled it. */
+/** Takes a cancellation in Temporal, and looks up who it says has sent it. */
 final class Cancellation {
-  private static final Text CANCELLED = Text.of("cancel.in-temporal");
+  private static final Text CANCELLED = Pause.CANCELLED;
 
   private final Run run;
+  private final CancellationQuestion question;
 
-  Cancellation(Run run) {
+  Cancellation(Run run, CancellationQuestion question) {
     this.run = run;
+    this.question = question;
     run.receivers.call(
         Purpose.CANCELLER, Canceller.class, (_, who) -> by(who), (_, failure) -> unread(failure));
   }
 
-  void asked(String reason) {
+  /**
+   * A run that does not execute has nothing to undo, and ends unless a parent could react to that.
+   */
+  void requested(String reason) {
+    if (run.start.body().mode() != Mode.EXECUTE && run.lineage.under().isEmpty()) {
+      obey(reason);
+      return;
+    }
+    question.ask();
+    if (!reason.isBlank()) {
+      run.note(Text.join(": ", CANCELLED, Run.cut(reason, 200)));
+    }
+    lookUpSender();
+  }
+
+  void obey(String reason) {
     Text why =
         reason.isBlank()
             ? Text.of("cancel.sentence", CANCELLED)
             : Text.join(": ", CANCELLED, Run.cut(reason, 300));
     run.stop(RunState.ABORTED, why, true);
+    lookUpSender();
+  }
+
+  private void lookUpSender() {
     run.call(StepTree.ROOT, ServiceCall.CANCELLER, "", run.reference, "who cancelled the run");
   }
 

@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.DecisionRecord;
@@ -98,15 +99,14 @@ public final class Interpreter {
     this.heldSteps = new HeldSteps(run, gates, attempts, walker.unwinder());
     this.views = new RunViews(run, gates, forms, heldSteps);
     this.pause = new RunPause(run, attempts::lifted);
-    this.cancellation = new Cancellation(run);
+    this.cancellation = new Cancellation(run, heldSteps.cancellation());
     this.end = new RunEnd(run, gates, guards, locks, attempts, walker, walker.unwinder());
     run.receivers.checkComplete();
   }
 
   /**
    * Drains the run for continue-as-new: running steps finish, and no step or undo starts. Only an
-   * event that ends the run advances it at once. A Temporal cancellation stops the draining, since
-   * a cancelled workflow cannot continue as new.
+   * event that ends the run advances it at once.
    */
   public void rest() {
     resting = true;
@@ -306,6 +306,7 @@ public final class Interpreter {
           } while (run.turns.hasFreedAChange());
         }
       }
+      heldSteps.cancellation().sendPause();
       attempts.startDueCleanUps();
       countIdle();
     }
@@ -342,6 +343,12 @@ public final class Interpreter {
       }
       case Event.Switched switched -> {
         pause.turn(switched.order());
+        SwitchRecord order = switched.order().body();
+        if (!order.paused()
+            && order.name().equals(run.reference.workflowId())
+            && !order.person().name().equals(Pause.BY_CANCELLATION)) {
+          heldSteps.cancellation().close();
+        }
         attempts.lifted();
       }
       case Event.LockTold told -> locks.told(told.news());
@@ -349,17 +356,24 @@ public final class Interpreter {
       case Event.ChildEnded ended -> run.receivers.answered(ended.id(), ended);
       case Event.FormAnswered answered -> forms.take(answered.answer(), attempts::answered);
       case Event.AlertResolved resolved -> gates.alertResolved(resolved.at());
-      case Event.LeaveRequested leave ->
-          run.stop(
-              RunState.ABORTED,
-              Text.of(
-                  "ending.left-as-is",
-                  leave.reason().equals(RunOperations.PARENT_ABORTED)
-                      ? Text.of("ending.parent-aborted")
-                      : Text.literal(Run.cut(leave.reason(), 300))),
-              false);
+      case Event.LeaveRequested leave -> {
+        run.stop(
+            RunState.ABORTED,
+            Text.of(
+                "ending.left-as-is",
+                leave.reason().equals(RunOperations.PARENT_ABORTED)
+                    ? Text.of("ending.parent-aborted")
+                    : Text.literal(Run.cut(leave.reason(), 300))),
+            false);
+        heldSteps.cancellation().close();
+      }
+      case Event.CancelledByParent _ -> {
+        run.stop(RunState.ABORTED, Text.of("cancel.by-parent"), true);
+        heldSteps.cancellation().close();
+      }
+      case Event.CancelledOutside cancel -> cancellation.requested(cancel.reason());
       case Event.CancelRequested cancel -> {
-        cancellation.asked(cancel.reason());
+        cancellation.obey(cancel.reason());
         resting = false;
         fired.forEach(this::take);
         fired.clear();

@@ -87,7 +87,9 @@ final class RunEnd {
       attempts.startLastCleanUps();
     }
     // Pending calls end with the run, so wait for those that must complete, such as a review.
-    if (over && run.memory.pending.values().stream().noneMatch(p -> p.purpose().outlives())) {
+    if (over
+        && run.memory.cancellation.filter(it -> it.pauseSent || it.asksSince.isPresent()).isEmpty()
+        && run.memory.pending.values().stream().noneMatch(p -> p.purpose().outlives())) {
       finish(ending);
     }
   }

@@ -76,7 +76,18 @@ public final class ActivityPolicies {
               .setRetryOptions(call.kind() == CallKind.RELEASE ? A_FEW_TIMES : WHILE_IT_PASSES)
               .setHeartbeatTimeout(call.heartbeat())
               .build();
-      case READ, LOOK, POLICY, STANDING, PLACE, LOCK, EVIDENCE, PAGE, REVIEW, CANCELLER, SWITCHES ->
+      case READ,
+          LOOK,
+          POLICY,
+          STANDING,
+          PLACE,
+          LOCK,
+          EVIDENCE,
+          PAGE,
+          REVIEW,
+          CANCELLER,
+          STARTER,
+          SWITCHES ->
           passing(call.attempt(), call.total(), summary(call)).toBuilder()
               .setTaskQueue(queue(call))
               .build();
@@ -90,10 +101,13 @@ public final class ActivityPolicies {
   }
 
   /**
-   * An action goes to the pool that has its target's credentials; every other call goes to the
-   * default queue. So a manual task can be given out while its target's pool is down.
+   * An action goes to the pool that has its target's credentials; every other call to a worker goes
+   * to the default queue. So a manual task can be given out while its target's pool is down.
    */
   private static String queue(RunOrder.Call call) {
+    if (call.kind() == CallKind.STARTER) {
+      return TaskQueues.STARTER;
+    }
     Object first =
         call.input() instanceof SharedCall shared ? shared.calls().getFirst() : call.input();
     return first instanceof ActionCall action

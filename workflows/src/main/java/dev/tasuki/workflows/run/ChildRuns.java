@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.run;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.Descent;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.signed.StartRecord;
@@ -38,6 +39,7 @@ public final class ChildRuns {
       RunOrder.StartChild order,
       boolean announce,
       Optional<Lineage> parent,
+      Optional<Descent> descent,
       Optional<RunTags> tags,
       Runnable begun,
       Consumer<Event> inbox) {
@@ -51,7 +53,7 @@ public final class ChildRuns {
                 order,
                 own.map(of -> of.attributes(RunState.RUNNING))
                     .orElseGet(() -> RunAttributes.of(runbook, start, ""))));
-    RunInput input = RunInput.ofChild(order, announce, parent, own);
+    RunInput input = RunInput.ofChild(order, announce, parent, own).with(descent);
     var _ =
         child
             .executeAsync(RunOutcome.class, input)

@@ -53,7 +53,7 @@ final class Continuations {
     this.hasPayloadStore = hasPayloadStore;
   }
 
-  /** The SDK closes a cancelled run instead of letting it go on as new: its undo would be lost. */
+  /** The SDK closes a run that has obeyed a cancellation instead of letting it go on as new. */
   void hear(Event event) {
     cancelled |= event instanceof Event.CancelRequested;
     heard++;
@@ -120,10 +120,14 @@ final class Continuations {
                     .orElseGet(Workflow::getTypedSearchAttributes))
             .setMemo(RunMemo.of(input.runbook().definition(), input.start().body()))
             .build(),
-        input.goingOn(
-            Carried.of(
-                interpreter.memory(),
-                Lineages.forNext(interpreter.lineage(), Lineages.RunIds.of(Workflow.getInfo())),
-                messages)));
+        input
+            .goingOn(
+                Carried.of(
+                    interpreter.memory(),
+                    Lineages.forNext(interpreter.lineage(), Lineages.RunIds.of(Workflow.getInfo())),
+                    messages))
+            .with(
+                Lineages.descent(input)
+                    .map(it -> it.forNext(Workflow.getInfo().getFirstExecutionRunId()))));
   }
 }

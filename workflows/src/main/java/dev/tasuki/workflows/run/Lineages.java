@@ -1,8 +1,11 @@
 package dev.tasuki.workflows.run;
 
 import dev.tasuki.attempt.RunReference;
+import dev.tasuki.protocol.activity.Descent;
 import dev.tasuki.protocol.activity.Lineage;
+import io.temporal.workflow.Workflow;
 import io.temporal.workflow.WorkflowInfo;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,6 +25,15 @@ public final class Lineages {
       return new RunIds(
           info.getFirstExecutionRunId(), info.getOriginalExecutionRunId(), info.getRunId());
     }
+  }
+
+  /** The descent of the current execution. */
+  static Optional<Descent> descent(RunInput input) {
+    WorkflowInfo info = Workflow.getInfo();
+    return input.descentOf(
+        info.getFirstExecutionRunId(),
+        info.getParentRunId(),
+        Instant.ofEpochMilli(info.getRunStartedTimestampMillis()));
   }
 
   /** The lineage of an execution that begins with this input. */

@@ -222,6 +222,11 @@ public final class RunHandlers implements RunOperations {
   }
 
   @Override
+  public void cancel() {
+    inbox.accept(new Event.CancelledByParent());
+  }
+
+  @Override
   public RunView view() {
     RunView whole = noted.apply(lines.over(run.get().view()));
     if (whole.loops().isEmpty() || TasukiData.fitsWhole(whole)) {

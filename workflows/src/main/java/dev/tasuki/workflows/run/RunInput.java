@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.run;
 
+import dev.tasuki.protocol.activity.Descent;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.Signed;
@@ -8,6 +9,8 @@ import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -28,7 +31,8 @@ public record RunInput(
     Optional<Carried> carried,
     Optional<RunTags> tags,
     Optional<Alterations> altered,
-    Optional<Text> doubt) {
+    Optional<Text> doubt,
+    Optional<Descent> descent) {
   /** A run that no other one runs. */
   public RunInput(
       Signed<StartRecord> start, PinnedRunbook runbook, boolean announce, Optional<RunTags> tags) {
@@ -39,6 +43,7 @@ public record RunInput(
         Optional.empty(),
         Optional.empty(),
         tags,
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }
@@ -57,12 +62,34 @@ public record RunInput(
         Optional.empty(),
         tags,
         order.alteredParameters().ifAny(),
-        order.doubt());
+        order.doubt(),
+        Optional.empty());
   }
 
   /** The same run, in its next execution. */
   public RunInput goingOn(Carried with) {
-    return new RunInput(start, runbook, announce, parent, Optional.of(with), tags, altered, doubt);
+    return new RunInput(
+        start,
+        runbook,
+        announce,
+        parent,
+        Optional.of(with),
+        tags,
+        altered,
+        doubt,
+        Optional.empty());
+  }
+
+  public RunInput with(Optional<Descent> from) {
+    return new RunInput(start, runbook, announce, parent, carried, tags, altered, doubt, from);
+  }
+
+  /** What an execution with this input hands on. It begins in the first execution of a root. */
+  public Optional<Descent> descentOf(
+      String firstRunId, Optional<String> parentRunId, Instant began) {
+    return carried.isEmpty() && parentRunId.isEmpty()
+        ? Optional.of(new Descent(start, began, List.of(), firstRunId))
+        : descent.filter(it -> it.fits(carried.isPresent(), firstRunId, parentRunId));
   }
 
   /** What the run remembers when this execution begins. */

@@ -37,6 +37,7 @@ public interface RunOperations {
   String FAILED_ITEMS = "failedItems";
   String OBJECTS = "objects";
   String LEAVE = "leave";
+  String CANCEL = "cancel";
 
   /** The reason that a run sends with {@link #LEAVE}. */
   public static final String PARENT_ABORTED = "the run that started it was aborted";
@@ -125,6 +126,12 @@ public interface RunOperations {
       name = LEAVE,
       description = "Ends the run and leaves everything as it is. Sent by the run that started it.")
   void leave(String reason);
+
+  /** Unlike a cancellation in Temporal, this signal has a proof of its sender. */
+  @SignalMethod(
+      name = CANCEL,
+      description = "Ends the run and rolls it back. Sent by the run that started it.")
+  void cancel();
 
   /** The whole view, or the folded one if the whole is too large for Temporal. */
   @QueryMethod(name = VIEW, description = "The run as users see it.")

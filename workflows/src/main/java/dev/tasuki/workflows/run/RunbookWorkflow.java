@@ -4,6 +4,7 @@ import static dev.tasuki.workflows.handler.InWorkflow.now;
 import static dev.tasuki.workflows.handler.InWorkflow.refusal;
 import static dev.tasuki.workflows.handler.InWorkflow.tell;
 
+import dev.tasuki.protocol.activity.Descent;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.runbook.definition.Expression;
@@ -16,6 +17,7 @@ import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.handler.InWorkflow;
+import dev.tasuki.workflows.handler.OutsideCancellations;
 import dev.tasuki.workflows.interpreter.Interpreter;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
@@ -59,6 +61,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   private final Deque<Event> inbox = new ArrayDeque<>();
   private final Deque<RunOrder> orders = new ArrayDeque<>();
   private final CallsAndTimers calls = new CallsAndTimers(inbox::add, this::failed);
+  private final ChildStops stops = new ChildStops(calls);
   private final CallSharing sharing = new CallSharing();
 
   /** The ids of calls that have failed in a shared activity, and are sent again alone. */
@@ -188,9 +191,8 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   }
 
   /**
-   * Runs to the end. Only a refused start and the outcome {@code failed} fail the workflow; one
-   * that was cancelled in Temporal closes as cancelled there, whatever is returned; a mistake of
-   * the interpreter itself fails the task, so that a fixed worker goes on.
+   * Runs to the end. Only a refused start and the outcome {@code failed} fail the workflow; a
+   * mistake of the interpreter itself fails the task, so that a fixed worker goes on.
    */
   @Override
   public Object execute(EncodedValues arguments) {
@@ -232,7 +234,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
       heard = false;
       do {
         while (!inbox.isEmpty()) {
-          take(interpreter, inbox.removeFirst());
+          take(interpreter, withdrawn(inbox.removeFirst()));
         }
         while (!orders.isEmpty()) {
           obey(nextOrder());
@@ -244,6 +246,14 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     fine.announcements().end();
     show(fine, state);
     Workflow.await(Workflow::isEveryHandlerFinished);
+    // A cancellation that comes this late must not take the result away.
+    List.copyOf(inbox).forEach(RunbookWorkflow::withdrawn);
+  }
+
+  private static Event withdrawn(Event event) {
+    return event instanceof Event.CancelRequested(String reason) && OutsideCancellations.withdraw()
+        ? new Event.CancelledOutside(reason)
+        : event;
   }
 
   /**
@@ -325,19 +335,22 @@ public final class RunbookWorkflow implements DynamicWorkflow {
       case RunOrder.Call call -> call(call);
       case RunOrder.StartTimer timer -> calls.start(timer);
       case RunOrder.CancelTimer timer -> calls.cancel(timer.id());
-      case RunOrder.CancelCall call -> calls.cancel(call.id());
-      case RunOrder.StartChild child ->
-          calls.send(
-              child.id(),
-              () ->
-                  ChildRuns.begin(
-                      child,
-                      announce,
-                      forChild(child.await()),
-                      tags(),
-                      () -> begun(child),
-                      inbox::add));
-      case RunOrder.LeaveChild child -> leave(child);
+      case RunOrder.CancelCall call -> stops.cancel(call);
+      case RunOrder.StartChild child -> {
+        stops.ordered(child);
+        calls.send(
+            child.id(),
+            () ->
+                ChildRuns.begin(
+                    child,
+                    announce,
+                    forChild(child.await()),
+                    descentOfChild(),
+                    tags(),
+                    () -> begun(child),
+                    inbox::add));
+      }
+      case RunOrder.LeaveChild child -> stops.leave(child);
       case RunOrder.SwitchChild child ->
           tell(child.workflowId(), SwitchesWorkflow.SWITCHED, child.order());
       case RunOrder.TellAlertOver child ->
@@ -362,8 +375,9 @@ public final class RunbookWorkflow implements DynamicWorkflow {
         .forEach(orders::add);
   }
 
-  /** Tells a new child run if the alert was resolved before the child started. */
+  /** Tells a new child run if it was stopped, or the alert was resolved, before it started. */
   private void begun(RunOrder.StartChild child) {
+    orders.addAll(stops.begun(child));
     interpreter()
         .alertResolved()
         .ifPresent(at -> orders.add(new RunOrder.TellAlertOver(child.start().workflowId(), at)));
@@ -380,6 +394,13 @@ public final class RunbookWorkflow implements DynamicWorkflow {
                   awaited));
       case Started.Refused _ -> Optional.empty();
     };
+  }
+
+  private Optional<Descent> descentOfChild() {
+    return started instanceof Started.Fine fine
+        ? Lineages.descent(fine.input())
+            .map(it -> it.forChild(fine.reference(), Workflow.getInfo().getRunId()))
+        : Optional.empty();
   }
 
   private Optional<RunTags> tags() {
@@ -402,19 +423,6 @@ public final class RunbookWorkflow implements DynamicWorkflow {
         }
       }
       case Started.Refused _ -> {}
-    }
-  }
-
-  /**
-   * Signals a child to end without rollback. A child that has not started has changed nothing, and
-   * is cancelled.
-   */
-  private void leave(RunOrder.LeaveChild child) {
-    try {
-      Workflow.newUntypedExternalWorkflowStub(child.workflowId())
-          .signal(RunOperations.LEAVE, RunOperations.PARENT_ABORTED);
-    } catch (SignalExternalWorkflowException | ApplicationFailure e) {
-      calls.cancel(child.id());
     }
   }
 

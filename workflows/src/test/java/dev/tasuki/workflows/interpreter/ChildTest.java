@@ -3,8 +3,10 @@ package dev.tasuki.workflows.interpreter;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.check;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.finish;
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.group;
 import static dev.tasuki.workflows.interpreter.SampleSteps.expressions;
 import static dev.tasuki.workflows.interpreter.SampleSteps.runs;
+import static dev.tasuki.workflows.interpreter.SampleSteps.together;
 import static dev.tasuki.workflows.interpreter.SampleSteps.withChild;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,6 +21,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.parts.RunProposal;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -35,6 +38,26 @@ final class ChildTest {
 
   private static SortedMap<String, Object> count(Object value) {
     return new TreeMap<>(Map.of("count", value));
+  }
+
+  @Test
+  void noChildBeginsBesideAnUnknownOutcome() {
+    World world =
+        world(
+                together(
+                    "both",
+                    action("lost", "tokened"),
+                    group(
+                        "later",
+                        action("read", "look"),
+                        runs("sub", "child", Optional.empty(), true))))
+            .loses("tokened")
+            .hangs("look")
+            .go()
+            .ends("look");
+    assertThat(world.children).isEmpty();
+
+    assertThat(world.pass(Duration.ofMinutes(10)).children).hasSize(1);
   }
 
   @Test

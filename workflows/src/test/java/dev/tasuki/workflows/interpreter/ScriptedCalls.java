@@ -213,6 +213,7 @@ abstract class ScriptedCalls<W> {
           case STANDING -> new StandingClaim.Verdict(Optional.empty(), List.of());
           case REVIEW -> new ReviewAsked("review");
           case CANCELLER -> new Canceller("tctl@night");
+          case STARTER -> call.input();
         });
   }
 

@@ -13,6 +13,7 @@ import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.Stopped;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
@@ -50,6 +51,13 @@ final class StandstillTest {
     assertThat(world.tokens().getFirst()).isEqualTo(world.tokens().getLast());
     assertThat(((ActionCall) world.made.getLast().input()).attempt()).isEqualTo(1);
     assertThat(world.lastCall("cordon").turnedAway()).as("for the journal").contains(1);
+  }
+
+  @Test
+  void itsViewSaysWhichPauseAResumeWouldEnd() {
+    World world = World.of(A).hangs("cordon").go().turn(true);
+
+    assertThat(Stopped.since(world.view())).contains(World.BEGIN.plusSeconds(1));
   }
 
   @Test

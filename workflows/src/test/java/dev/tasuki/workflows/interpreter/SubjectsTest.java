@@ -43,6 +43,7 @@ final class SubjectsTest {
             "attempts.Attempts",
             "undo.Unwinder",
             "holds.HeldSteps",
+            "holds.CancellationQuestion",
             "walking.Walker",
             "views.RunViews",
             "views.RunResult",

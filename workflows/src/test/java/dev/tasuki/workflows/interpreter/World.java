@@ -325,8 +325,17 @@ final class World extends Seen<World> {
     return after(new Event.LeaveRequested("so it is wanted"));
   }
 
+  /** As an earlier release has taken it. */
   World cancelInTemporal() {
     return after(new Event.CancelRequested("by hand"));
+  }
+
+  World cancelOutside() {
+    return after(new Event.CancelledOutside("by hand"));
+  }
+
+  World cancelByParent() {
+    return after(new Event.CancelledByParent());
   }
 
   /** Its history is long: it is to go on in another execution. */

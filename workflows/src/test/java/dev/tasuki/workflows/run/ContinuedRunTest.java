@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.protocol.activity.Announcement;
+import dev.tasuki.protocol.activity.Descent;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Expression;
@@ -28,8 +29,10 @@ import dev.tasuki.workflows.interpreter.SampleRunbooks;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.run.memo.RunMemo;
+import io.temporal.api.common.v1.Payloads;
 import io.temporal.api.enums.v1.EventType;
 import io.temporal.api.history.v1.WorkflowExecutionStartedEventAttributes;
+import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowStub;
 import io.temporal.common.WorkflowExecutionHistory;
 import java.time.Duration;
@@ -97,6 +100,7 @@ final class ContinuedRunTest extends OnTestServer {
   @Test
   void aLongRunGoesOnInANewExecutionAndDoesEverythingOnce() throws Exception {
     start(LONG, ID, true);
+    String firstRunId = awaitApprovalRequest("first").start().firstRunId();
     Signed<DecisionRecord> first = approve("first", "click-1");
     temporal.sleep(Duration.ofDays(7).plusMinutes(5));
     Answer again = send(stub(ID), first, "click-1-again");
@@ -116,6 +120,22 @@ final class ContinuedRunTest extends OnTestServer {
         .map(RunView::state)
         .contains(RunState.DONE);
     assertThat(executions()).as("executions of the run").isGreaterThan(1);
+    WorkflowClient client = temporal.getWorkflowClient();
+    Payloads last =
+        client
+            .fetchHistory(ID)
+            .getEvents()
+            .getFirst()
+            .getWorkflowExecutionStartedEventAttributes()
+            .getInput();
+    RunInput input =
+        client
+            .getOptions()
+            .getDataConverter()
+            .fromPayload(last.getPayloads(0), RunInput.class, RunInput.class);
+    assertThat(input.descent().orElseThrow())
+        .returns(input.start(), Descent::start)
+        .returns(firstRunId, Descent::boundTo);
   }
 
   @Test

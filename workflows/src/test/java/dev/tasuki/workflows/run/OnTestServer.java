@@ -85,6 +85,7 @@ public abstract class OnTestServer {
   final void work() {
     register(temporal.newWorker(TaskQueues.DEFAULT, PATIENT), KEYS.verifier(), journal())
         .registerActivitiesImplementations(handlers);
+    temporal.newWorker(TaskQueues.STARTER).registerActivitiesImplementations(handlers);
     handlers.locksBy(this::carry);
     temporal.start();
   }

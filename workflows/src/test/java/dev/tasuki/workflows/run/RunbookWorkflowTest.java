@@ -40,7 +40,6 @@ import io.temporal.client.WorkflowFailedException;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowUpdateException;
 import io.temporal.failure.ApplicationFailure;
-import io.temporal.failure.CanceledFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -242,16 +241,31 @@ final class RunbookWorkflowTest extends OnTestServer {
   }
 
   @Test
-  void aCancelUndoesInAScopeOfItsOwnAndEndsAsAborted() throws Exception {
+  void aRunThatGoesOnAfterACancellationEndsWithItsResult() throws Exception {
+    WorkflowStub run = start(REPLACE, false);
+    await(run, v -> !v.open().approvals().isEmpty());
+    run.cancel("enough");
+    await(run, v -> v.state() == RunState.HELD);
+    approve(run);
+    assertThat(handlers.acted).containsExactly("fleet");
+
+    command(run, WayOn.RETRY, HeldStep.CANCELLATION, 1, false);
+
+    assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
+    replays();
+  }
+
+  @Test
+  void aCancelledRunIsUndoneOnlyWhenAMemberSaysSo() throws Exception {
     handlers.failOnce("drain", RunbookError.TARGET_DENIED);
     WorkflowStub run = start(REPLACE, true);
     approve(run);
     await(run, v -> v.state() == RunState.HELD);
     run.cancel("enough");
-    // The SDK closes as cancelled, whatever is returned; the run's own outcome is in its view.
-    assertThatThrownBy(() -> run.getResult(RunOutcome.class))
-        .isInstanceOf(WorkflowFailedException.class)
-        .hasCauseInstanceOf(CanceledFailure.class);
+    await(run, v -> v.open().held().size() == 2);
+    assertThat(handlers.acted).containsExactly("fleet", "cordon", "drain");
+    command(run, WayOn.UNDO, HeldStep.CANCELLATION, 1, false);
+    assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.ABORTED);
     assertThat(run.query(RunOperations.VIEW, RunView.class).state()).isEqualTo(RunState.ABORTED);
     assertThat(handlers.announced.stream().reduce((_, last) -> last).orElseThrow().view().state())
         .isEqualTo(RunState.ABORTED);

@@ -9,6 +9,7 @@ import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Announced;
 import dev.tasuki.protocol.activity.Announcement;
+import dev.tasuki.protocol.activity.CancelledRun;
 import dev.tasuki.protocol.activity.Canceller;
 import dev.tasuki.protocol.activity.EvidenceReference;
 import dev.tasuki.protocol.activity.EvidenceRequest;
@@ -142,6 +143,9 @@ public final class ScriptedHandlers implements DynamicActivity {
     }
     if (name.equals(ActivityNames.ANNOUNCE)) {
       return announce(arguments.get(0, Announcement.class));
+    }
+    if (name.equals(ActivityNames.PAUSE_CANCELLED)) {
+      return new CancelledRun("", true);
     }
     if (name.equals(ActivityNames.CANCELLER)) {
       return new Canceller("");

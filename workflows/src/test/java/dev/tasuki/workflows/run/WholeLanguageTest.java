@@ -16,7 +16,6 @@ import static dev.tasuki.workflows.interpreter.SampleSteps.sealed;
 import static dev.tasuki.workflows.interpreter.SampleSteps.set;
 import static dev.tasuki.workflows.interpreter.SampleSteps.together;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Cover;
@@ -29,7 +28,10 @@ import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.AnswerRecord;
+import dev.tasuki.runs.signed.CommandRecord;
+import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.workflows.interpreter.Copy;
@@ -37,10 +39,8 @@ import dev.tasuki.workflows.interpreter.SampleRunbooks;
 import dev.tasuki.workflows.interpreter.SampleSteps;
 import dev.tasuki.workflows.lock.LockState;
 import dev.tasuki.workflows.lock.LockWorkflow;
-import io.temporal.client.WorkflowFailedException;
 import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowStub;
-import io.temporal.failure.CanceledFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -173,22 +173,33 @@ final class WholeLanguageTest extends OnTestServer {
   }
 
   @Test
-  void aCancelReachesTheChildAndEverythingUnwinds() throws Exception {
+  void anAbortReachesAChildThatWasCancelledOutsideAndEverythingUnwinds() throws Exception {
     String id = "node-replace:prod-a:cancelled";
     WorkflowStub run = start(everything(), id);
     await(id, v -> v.state() == RunState.WAITING);
     temporal.sleep(Duration.ofDays(7));
     awaitStarted(id + ":sub");
     await(id + ":sub", v -> !v.open().forms().isEmpty());
+    stub(id + ":sub").cancel("enough");
+    await(id + ":sub", v -> v.state() == RunState.HELD);
     run.cancel("enough");
-    // The test server would skip all time while it delivers the cancellation to the child.
-    while (temporal.getWorkflowClient().fetchHistory(id + ":sub").getEvents().stream()
-        .noneMatch(event -> event.hasWorkflowExecutionCancelRequestedEventAttributes())) {
-      Looks.pause();
-    }
-    assertThatThrownBy(() -> run.getResult(RunOutcome.class))
-        .isInstanceOf(WorkflowFailedException.class)
-        .hasCauseInstanceOf(CanceledFailure.class);
+    RunView asking = await(id, v -> v.state() == RunState.HELD);
+    assertThat(handlers.acted).noneMatch(it -> it.contains("undo"));
+    CommandRecord undo =
+        new CommandRecord(
+            id,
+            asking.start().firstRunId(),
+            "",
+            0,
+            WayOn.ABORT,
+            true,
+            new Person("taro", List.of("@sre")),
+            "so",
+            "undo",
+            Instant.now());
+    run.update(RunOperations.COMMAND, Answer.class, KEYS.signer().sign(undo));
+    // The test server would skip all time while it delivers the signal to the child.
+    await(id, v -> v.state() == RunState.ABORTED);
     assertThat(handlers.acted)
         .contains("c/undo", "elsewhere/undo", "each.1/cordon/undo", "each.0/cordon/undo");
     replays(id);

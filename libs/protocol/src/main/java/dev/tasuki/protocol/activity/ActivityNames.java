@@ -53,6 +53,9 @@ public final class ActivityNames {
   /** Takes a {@link RunReference}, answers a {@link Canceller}. */
   public static final String CANCELLER = "tasuki.canceller";
 
+  /** Takes and answers a {@link CancelledRun}. A starter runs it. */
+  public static final String PAUSE_CANCELLED = "tasuki.pause-cancelled";
+
   /** Takes a {@link SwitchWait}, answers a {@link SwitchWaits}. */
   public static final String SWITCHES = "tasuki.switches";
 

@@ -1,5 +1,6 @@
 package dev.tasuki.protocol.api;
 
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -9,6 +10,7 @@ import java.util.Optional;
  * @param run whole id, or the beginning of its last part
  * @param reason required to pause; at most 1,000 characters
  * @param failover the version of the failover that a resume confirms
+ * @param since when the pause began that the user has seen; a resume counts for no later one
  */
 public record SwitchRequest(
     String action,
@@ -17,7 +19,8 @@ public record SwitchRequest(
     boolean everything,
     String reason,
     String clickId,
-    Optional<Long> failover) {
+    Optional<Long> failover,
+    Optional<Instant> since) {
   public SwitchRequest(
       String action,
       Optional<String> run,
@@ -25,6 +28,6 @@ public record SwitchRequest(
       boolean everything,
       String reason,
       String clickId) {
-    this(action, run, target, everything, reason, clickId, Optional.empty());
+    this(action, run, target, everything, reason, clickId, Optional.empty(), Optional.empty());
   }
 }

@@ -26,7 +26,11 @@ public record StandingWatch(
     StandingRegistry registry, StandingJudge judge, Journal journal, InstantSource clock) {
   /** Such a hold says nothing about the run's changes. */
   private static final List<String> HARMLESS_HOLDS =
-      Stream.of(RunbookError.FROZEN, RunbookError.LOCK_BUSY, RunbookError.QUESTION_CLOSED)
+      Stream.of(
+              RunbookError.FROZEN,
+              RunbookError.PAUSED,
+              RunbookError.LOCK_BUSY,
+              RunbookError.QUESTION_CLOSED)
           .map(RunbookError::id)
           .toList();
 

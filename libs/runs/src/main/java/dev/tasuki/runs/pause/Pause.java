@@ -3,6 +3,7 @@ package dev.tasuki.runs.pause;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +22,11 @@ public record Pause(
     String reason,
     Instant since,
     List<String> resumedBy) {
+  /** Who pauses a run that was cancelled in Temporal. No member can have this name. */
+  public static final String BY_CANCELLATION = "temporal:cancellation";
+
+  public static final Text CANCELLED = Text.of("cancel.in-temporal");
+
   public Pause {
     resumedBy = List.copyOf(resumedBy);
   }
@@ -42,6 +48,15 @@ public record Pause(
     return scope == SwitchScope.EVERYTHING ? Failover.versionIn(name) : Optional.empty();
   }
 
+  /** Reads the time at which a pause began, as its sentence has it. */
+  public static Optional<Instant> time(String written) {
+    try {
+      return Optional.of(Instant.parse(written));
+    } catch (DateTimeParseException noTime) {
+      return Optional.empty();
+    }
+  }
+
   /** How many users have to resume it. */
   public int resumers() {
     return failover().isPresent() ? 1 : scope.resumers();
@@ -52,6 +67,9 @@ public record Pause(
       if (failover().isPresent() && reason.equals(fencing.advice().english())) {
         return fencing.advice();
       }
+    }
+    if (by.equals(BY_CANCELLATION)) {
+      return CANCELLED;
     }
     if (reason.equals(Switchboard.LOST.english())) {
       return Switchboard.LOST;

@@ -1,8 +1,10 @@
 package dev.tasuki.runs.view;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.values.message.Text;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Finds the command that unblocks a paused or frozen run. */
@@ -22,6 +24,15 @@ public final class Stopped {
             .argumentOf("pause.how-to-resume", 1)
             .map(Text::english)
             .orElse("tasuki freezes"));
+  }
+
+  /** When the pause began that the run shows. */
+  public static Optional<Instant> since(RunView view) {
+    Text now = view.progress().nowText();
+    return now.argumentOf("pause.of-everything", 1)
+        .or(() -> now.argumentOf("pause.of-target", 2))
+        .or(() -> now.argumentOf("pause.of-run", 2))
+        .flatMap(at -> Pause.time(at.english()));
   }
 
   /** Whether a freeze is what the step waits for. */

@@ -11,6 +11,7 @@ import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.Stopped;
 import dev.tasuki.runs.view.asked.HeldCard;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
@@ -21,6 +22,7 @@ import dev.tasuki.starter.console.form.ActionForm;
 import dev.tasuki.starter.console.form.Input;
 import dev.tasuki.starter.console.form.ParameterInputs;
 import dev.tasuki.starter.text.ParameterText;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -128,6 +130,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
           run.state() == RunState.PAUSED
               ? ActionForm.of(UserCommand.RESUME, text("web.resume"))
                   .saying(text("web.resume.about"))
+                  .carrying("since", Stopped.since(run).map(Instant::toString).orElse(""))
                   .asking(reason(UserCommand.RESUME))
               : ActionForm.of(UserCommand.PAUSE, text("web.pause"))
                   .saying(text("web.pause.about"))

@@ -7,6 +7,7 @@ import dev.tasuki.protocol.api.ReviewRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Verdict;
@@ -117,7 +118,9 @@ final class RunOrders {
             Optional.empty(),
             false,
             form.get("reason"),
-            form.clickId()));
+            form.clickId(),
+            Optional.empty(),
+            form.find("since").map(_ -> form.read("since", Pause::time))));
   }
 
   private static CommandRequest request(FormValues form, WayOn way) {

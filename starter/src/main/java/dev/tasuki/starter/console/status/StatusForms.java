@@ -6,6 +6,7 @@ import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.protocol.oncall.OnCallView;
 import dev.tasuki.runs.breaker.Breaker;
+import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.form.ActionForm;
@@ -35,11 +36,12 @@ public record StatusForms(Visit visit, boolean executes, List<String> targets) {
             .carrying("scope", SwitchScope.TARGET.word()));
   }
 
-  public List<ActionForm> resume(SwitchScope scope, String name) {
+  public List<ActionForm> resume(Pause pause) {
     return offered(
         form(UserCommand.RESUME, "web.resume")
-            .carrying("scope", scope.word())
-            .carrying("name", name));
+            .carrying("scope", pause.scope().word())
+            .carrying("name", pause.name())
+            .carrying("since", pause.since().toString()));
   }
 
   public List<ActionForm> declareFreeze() {
@@ -100,7 +102,10 @@ public record StatusForms(Visit visit, boolean executes, List<String> targets) {
                   .saying(text("web.status.schedule.pause.about"))
                   .carrying("name", schedule.id()));
       case PAUSED ->
-          offered(form(UserCommand.RESUME_SCHEDULE, "web.resume").carrying("name", schedule.id()));
+          offered(
+              form(UserCommand.RESUME_SCHEDULE, "web.resume")
+                  .carrying("name", schedule.id())
+                  .carrying("seen", schedule.note()));
       case PENDING, REFUSED -> List.of();
     };
   }

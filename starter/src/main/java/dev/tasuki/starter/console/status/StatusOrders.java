@@ -9,6 +9,7 @@ import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.protocol.oncall.OnCallView;
 import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.runs.pause.Failover;
+import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.Visit;
@@ -82,7 +83,8 @@ public final class StatusOrders {
                 scope == SwitchScope.EVERYTHING && failover.isEmpty(),
                 form.get("reason"),
                 form.clickId(),
-                failover)));
+                failover,
+                form.find("since").map(_ -> form.read("since", Pause::time)))));
   }
 
   private PageReply freeze(Visit visit, String action) {
@@ -136,6 +138,7 @@ public final class StatusOrders {
     FormValues form = visit.form();
     return visit.back(
         status.pause(
-            visit.person(), new ScheduleRequest(form.get("name"), paused, form.get("reason"))));
+            visit.person(),
+            new ScheduleRequest(form.get("name"), paused, form.get("reason"), form.find("seen"))));
   }
 }

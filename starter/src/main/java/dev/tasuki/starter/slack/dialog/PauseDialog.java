@@ -3,6 +3,7 @@ package dev.tasuki.starter.slack.dialog;
 import com.google.common.primitives.Longs;
 import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.protocol.command.UserCommand;
+import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.Stopped;
@@ -21,7 +22,7 @@ record PauseDialog(RunService service) {
     if (typed.verb().equals(PAUSE)) {
       typed.allow("reason", "target", "all");
     } else {
-      typed.allow("reason", "target", "all", "failover");
+      typed.allow("reason", "target", "all", "failover", "since");
     }
     SwitchRequest request = request(visit, typed, typed.reason(1));
     return typed.verb().equals(PAUSE) && request.reason().isEmpty()
@@ -40,6 +41,7 @@ record PauseDialog(RunService service) {
         Stopped.resume(view)
             .map(line -> line.substring("tasuki ".length()))
             .filter(line -> line.startsWith("resume"))
+            .map(line -> line + Stopped.since(view).map(at -> " --since " + at).orElse(""))
             .orElseThrow(() -> HeldDialog.outdated(visit, view));
     return visit.form(
         "dialog.resume",
@@ -108,6 +110,11 @@ record PauseDialog(RunService service) {
             .option("failover")
             .map(version ->
                 Optional.ofNullable(Longs.tryParse(version))
+                    .orElseThrow(() -> Declined.usage("dialog.typed.pause", typed.verb()))),
+        typed
+            .option("since")
+            .map(at ->
+                Pause.time(at)
                     .orElseThrow(() -> Declined.usage("dialog.typed.pause", typed.verb()))));
   }
 }

@@ -15,6 +15,7 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.breaker.Breaker;
 import dev.tasuki.runs.oncall.Shift;
+import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.BreakGlass;
 import dev.tasuki.runs.signed.BrokenGate;
 import dev.tasuki.runs.signed.Person;
@@ -132,7 +133,8 @@ final class ConsoleCommandsTest {
         List.of(
             forms.killSwitch(),
             forms.pauseTarget(),
-            forms.resume(SwitchScope.TARGET, "prod-a"),
+            forms.resume(
+                new Pause(SwitchScope.TARGET, "prod-a", "ana", "why", Instant.EPOCH, List.of())),
             forms.declareFreeze(),
             forms.lift(
                 new FreezeView(

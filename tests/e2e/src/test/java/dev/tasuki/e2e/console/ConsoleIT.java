@@ -457,6 +457,24 @@ final class ConsoleIT {
   }
 
   @Test
+  void aResumeCountsOnlyForThePauseThatItsFormHasShown() {
+    Visitor hanako = console.as(HANAKO);
+    Visitor taro = console.as(TARO);
+    hanako.submit(hanako.get(STATUS).form("pause", "everything").with("reason", "First"));
+    Form stale = taro.get(STATUS).form("resume");
+    hanako.submit(hanako.get(STATUS).form("resume"));
+    taro.submit(taro.get(STATUS).form("resume"));
+    hanako.submit(hanako.get(STATUS).form("pause", "everything").with("reason", "Second"));
+
+    String refused = taro.post(stale).text();
+    String first = hanako.submit(hanako.get(STATUS).form("resume")).text();
+    taro.submit(taro.get(STATUS).form("resume"));
+
+    assertThat(refused).contains("pause that you saw has ended", "Second");
+    assertThat(first).contains("1 of 2 members have resumed");
+  }
+
+  @Test
   @OnlyInLongSuite
   void theKillSwitchTakesOneMemberToThrowAndTwoToLift() {
     Visitor hanako = console.as(HANAKO);

@@ -8,6 +8,8 @@ import dev.tasuki.e2e.Recovery;
 import dev.tasuki.e2e.StandingApi;
 import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
+import dev.tasuki.protocol.api.ScheduleRequest;
+import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.protocol.api.StandingView;
 import dev.tasuki.protocol.standing.StandingJudge;
 import dev.tasuki.runs.view.RunState;
@@ -32,6 +34,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -238,6 +241,60 @@ final class StandingFrontEndsIT {
     assertThat(taro.say("standing", "show", id))
         .contains("its renewal " + renewal + " was granted");
     assertThat(taro.say("schedules")).contains("needs a person").doesNotContain("attention");
+  }
+
+  @Test
+  void aPauseOfAScheduleSurvivesItsEditsAndItsRemoval() throws IOException {
+    Path file = folder.resolve("runbooks/weekly.yaml");
+    String runbook =
+        """
+        runbook: weekly
+        owner: "@sre-oncall"
+        parameters: { days: { type: int } }
+        triggers: [{ source: schedule, cron: "0 0 29 2 *", zone: UTC, with: { days: %d } }]
+        steps: [{ assert: params.days > 0, message: No days. }]
+        """;
+    Files.writeString(file, runbook.formatted(30));
+    taro.say("reload");
+    taro.say("schedules", "pause", weekly(ScheduleSummary.State.ACTIVE), "--reason=not now");
+
+    Files.writeString(file, runbook.formatted(60));
+    String said = taro.say("reload");
+    assertThat(said)
+        .contains(weekly(ScheduleSummary.State.PAUSED) + " stays paused (taro: not now)");
+
+    Files.delete(file);
+    taro.say("reload");
+    Files.writeString(file, runbook.formatted(90));
+    assertThat(taro.say("reload")).contains("stays paused");
+    String id = weekly(ScheduleSummary.State.PAUSED);
+    ScheduleRequest stale = new ScheduleRequest(id, false, "over", Optional.of("taro: earlier"));
+    assertThat(
+            sandbox
+                .api()
+                .post("/api/v1/schedules", sandbox.person(DemoPerson.TARO), Json.write(stale))
+                .body())
+        .contains("pause that you saw has ended");
+    Files.delete(file);
+    taro.say("reload");
+  }
+
+  /** Waits until Temporal has the schedule in this state, and returns its name. */
+  private static String weekly(ScheduleSummary.State state) {
+    Supplier<Optional<String>> look =
+        () ->
+            Stream.of(
+                    Json.read(
+                        sandbox
+                            .api()
+                            .get("/api/v1/schedules", sandbox.person(DemoPerson.TARO))
+                            .body(),
+                        ScheduleSummary[].class))
+                .filter(it -> it.runbook().equals("weekly") && it.state() == state)
+                .map(ScheduleSummary::id)
+                .findFirst();
+    assertThat(Await.until(Duration.ofMinutes(3), () -> look.get().isPresent())).isTrue();
+    return look.get().orElseThrow();
   }
 
   @Test

@@ -78,7 +78,7 @@ final class ContinuedMatrixIT {
     round.killWorker(parts.getLast(), new Handover(rig, LedgerAction.PROBE));
   }
 
-  /** The SDK would close a child that was cancelled and then goes on as new, with its undo lost. */
+  /** A child that its parent has stopped must keep its undo when it goes on as new. */
   @Test
   void aCancelledChildUnwindsThoughItsHistoryIsLong() {
     round.killServer(

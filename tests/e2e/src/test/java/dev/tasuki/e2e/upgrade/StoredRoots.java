@@ -206,6 +206,7 @@ final class StoredRoots {
     activity(ActivityNames.PAGE, PageRequest.class, Paged.class);
     activity(ActivityNames.REVIEW, BrokenGate.class, ReviewAsked.class);
     activity(ActivityNames.CANCELLER, RunReference.class, Canceller.class);
+
     activity(ActivityNames.SWITCHES, SwitchWait.class, SwitchWaits.class);
     activity(ActivityNames.BREAKER, BreakerNotice.class, BreakerTold.class);
     activity(ActivityNames.NOTICE, NoticeRequest.class, NoticeTold.class);

@@ -144,8 +144,8 @@ final class Actions {
   /** Starts one attempt, unless the step has to wait or has timed out. */
   void attempt(Node node) {
     StepMemory step = run.step(node);
-    if (run.memory.pause.isPresent()) {
-      standstills.stopped(node, run.memory.pause.get());
+    if (run.paused()) {
+      standstills.stopped(node, run.pause().orElseThrow());
       return;
     }
     if (run.turns.defer(node)) {
@@ -247,9 +247,9 @@ final class Actions {
   /** Assigns a manual task, after a check that no reset hides an earlier assignment. */
   void assign(Node node) {
     StepMemory step = run.step(node);
-    if (run.memory.pause.isPresent()) {
+    if (run.paused()) {
       step.calls.turnAway();
-      standstills.stopped(node, run.memory.pause.get());
+      standstills.stopped(node, run.pause().orElseThrow());
       return;
     }
     if (run.turns.defer(node)) {

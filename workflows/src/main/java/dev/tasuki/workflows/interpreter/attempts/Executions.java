@@ -60,10 +60,10 @@ final class Executions {
     if (run.ends.stopping(node)) {
       calls.release(node, Execution.Stage.OPEN);
       run.ends.stopped(node, Text.of("execution.never-began"));
-    } else if (run.memory.pause.isPresent()) {
+    } else if (run.paused()) {
       calls.release(node, Execution.Stage.OPEN);
       step.calls.turnAway();
-      standstills.stopped(node, run.memory.pause.get());
+      standstills.stopped(node, run.pause().orElseThrow());
     } else if (run.turns.defer(node)) {
       calls.release(node, Execution.Stage.OPEN);
       step.calls.turnAway();

@@ -8,9 +8,11 @@ import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StartCommandLine;
@@ -155,7 +157,22 @@ public final class Run extends Outbox {
   }
 
   public boolean paused() {
-    return memory.pause.isPresent();
+    return pause().isPresent();
+  }
+
+  /** A cancellation from outside pauses the run at once, before a starter has signed that pause. */
+  public Optional<Pause> pause() {
+    return memory.pause.or(() ->
+        memory
+            .cancelledSince()
+            .map(since ->
+                new Pause(
+                    SwitchScope.RUN,
+                    reference.workflowId(),
+                    Pause.BY_CANCELLATION,
+                    Pause.CANCELLED.english(),
+                    since,
+                    List.of())));
   }
 
   /** The step's target: the innermost override, or else the run's target. */

@@ -17,6 +17,7 @@ public enum ServiceCall {
   EVIDENCE(Purpose.EVIDENCE, ActivityNames.EVIDENCE, CallKind.EVIDENCE, 20, 5),
   PAGE(Purpose.PAGE, ActivityNames.PAGE, CallKind.PAGE, 20, 5),
   CANCELLER(Purpose.CANCELLER, ActivityNames.CANCELLER, CallKind.CANCELLER, 15, 2),
+  PAUSE_CANCELLED(Purpose.PAUSE_CANCELLED, ActivityNames.PAUSE_CANCELLED, CallKind.STARTER, 30, 60),
   /** Retries for an hour, because the review never takes place if this request is lost. */
   REVIEW(Purpose.REVIEW, ActivityNames.REVIEW, CallKind.REVIEW, 20, 60);
 

@@ -53,6 +53,7 @@ public final class HeldSteps {
   private final DoneByHand byHand;
   private final Closing closing;
   private final ItemCommands items;
+  private final CancellationQuestion cancellation;
 
   public HeldSteps(Run run, Gatekeeper gates, Attempts attempts, Unwinder unwinder) {
     this.run = run;
@@ -63,6 +64,11 @@ public final class HeldSteps {
     this.byHand = new DoneByHand(run, heldInputs, unwinder);
     this.closing = new Closing(run);
     this.items = new ItemCommands(run, attempts, retries);
+    this.cancellation = new CancellationQuestion(run, attempts);
+  }
+
+  public CancellationQuestion cancellation() {
+    return cancellation;
   }
 
   /** Validates a command, without side effects. */
@@ -79,7 +85,10 @@ public final class HeldSteps {
     if (run.memory.leaves() && (!abort || command.undo())) {
       throw new RunbookException(RunbookError.NOT_HELD, Text.of("order.already-leaving"));
     }
-    if (skipsWaitingItem(command)) {
+    if (cancellation.isAnsweredBy(command)) {
+      cancellation.check(command);
+      checkNoFields(command);
+    } else if (skipsWaitingItem(command)) {
       items.checkWaiting(run.tree.node(command.step()));
       checkMayPassOver(command);
       checkNoFields(command);
@@ -265,6 +274,14 @@ public final class HeldSteps {
       run.clicks.count(command.clickId(), command.person(), Text.of("order.asked-again"));
       return;
     }
+    boolean answersCancellation = cancellation.isAnsweredBy(command);
+    if (answersCancellation && command.wayOn() == WayOn.RETRY) {
+      Text goesOn = Text.of("cancel.goes-on", command.person().name());
+      cancellation.close();
+      run.note(goesOn);
+      run.clicks.count(command.clickId(), command.person(), goesOn);
+      return;
+    }
     attempts.forgetFreeze(command.step());
     run.memory.mayHaveLostAbort = false;
     // These two steer nothing at a freeze, and any other hold counts by itself.
@@ -274,13 +291,16 @@ public final class HeldSteps {
           case RETRY -> retries.carryOut(run.tree.node(command.step()), order);
           case SKIP -> skip(run.tree.node(command.step()), command);
           case DONE -> byHand.carryOut(run.tree.node(command.step()), command);
-          case UNDO -> undo(command);
-          case ABORT -> abort(command);
+          case UNDO -> answersCancellation ? abort(command, true) : undo(command);
+          case ABORT -> abort(command, command.undo());
           case CLOSE -> closing.carryOut(command);
           case SKIP_ITEM -> items.skip(run.tree.node(command.step()), command);
           case RETRY_FAILED -> items.retry(run.tree.node(command.step()));
           case PASS -> pass(run.tree.node(command.step()), order);
         };
+    if (List.of(WayOn.UNDO, WayOn.ABORT, WayOn.CLOSE).contains(command.wayOn())) {
+      cancellation.close();
+    }
     run.clicks.count(command.clickId(), command.person(), answer);
     remember(command);
   }
@@ -337,9 +357,9 @@ public final class HeldSteps {
     return rollbackAnswer("answer.undone");
   }
 
-  private Text abort(CommandRecord command) {
+  private Text abort(CommandRecord command, boolean undo) {
     Text message = Text.of("run.aborted", command.person().name(), command.reason());
-    boolean undo = command.undo();
+
     run.stop(RunState.ABORTED, message, undo);
     run.tree
         .find(command.step())

@@ -3,6 +3,7 @@ package dev.tasuki.workflows.interpreter.protocol;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.CancelledRun;
 import dev.tasuki.protocol.activity.Canceller;
 import dev.tasuki.protocol.activity.EvidenceReference;
 import dev.tasuki.protocol.activity.Execution;
@@ -35,6 +36,8 @@ public enum CallKind {
   PAGE(Paged.class),
   REVIEW(ReviewAsked.class),
   CANCELLER(Canceller.class),
+  /** A call that only a starter can answer, because it signs. */
+  STARTER(CancelledRun.class),
   SWITCHES(SwitchWaits.class);
 
   private final Class<?> answer;

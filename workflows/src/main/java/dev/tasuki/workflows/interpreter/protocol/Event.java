@@ -99,6 +99,12 @@ public sealed interface Event {
   /** The run must end without a rollback, as when its parent is aborted with {@code --leave}. */
   record LeaveRequested(String reason) implements Event {}
 
+  /** The parent stops this run, which has to roll back. */
+  record CancelledByParent() implements Event {}
+
   /** Somebody cancelled the workflow in Temporal itself. */
+  record CancelledOutside(String reason) implements Event {}
+
+  /** A cancellation that an earlier release has obeyed. Only a replay has it. */
   record CancelRequested(String reason) implements Event {}
 }

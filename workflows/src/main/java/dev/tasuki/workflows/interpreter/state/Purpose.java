@@ -70,6 +70,8 @@ public enum Purpose {
   REVIEW(Meanwhile.WAITS),
   @JsonProperty("canceller")
   CANCELLER(Meanwhile.WAITS),
+  @JsonProperty("pause-cancelled")
+  PAUSE_CANCELLED(Meanwhile.WAITS),
   @JsonProperty("form-expires")
   FORM_EXPIRES(Meanwhile.WAITS),
   @JsonProperty("group-late")
@@ -93,6 +95,7 @@ public enum Purpose {
     return this == PAGE
         || this == REVIEW
         || this == CANCELLER
+        || this == PAUSE_CANCELLED
         || this == CLEAN_UP
         || this == RELEASE
         || this == STOP_AND_RELEASE;

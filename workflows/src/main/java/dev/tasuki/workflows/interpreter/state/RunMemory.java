@@ -164,6 +164,8 @@ public final class RunMemory {
 
   public Optional<Pause> pause = Optional.empty();
 
+  public Optional<CancellationMemory> cancellation = Optional.empty();
+
   /** The time of the latest command to pause or resume the run. */
   public Optional<Instant> switchedAt = Optional.empty();
 
@@ -243,6 +245,11 @@ public final class RunMemory {
   /** Whether the rules that the run began with have this change. */
   public boolean follows(RuleChange change) {
     return semantics >= change.since();
+  }
+
+  /** Since when the run asks what a cancellation from outside is to mean. */
+  public Optional<Instant> cancelledSince() {
+    return cancellation.flatMap(it -> it.asksSince);
   }
 
   public boolean awaitsChild() {

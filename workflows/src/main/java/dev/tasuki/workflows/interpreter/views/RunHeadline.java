@@ -36,6 +36,9 @@ record RunHeadline(Run run) {
     if (memory.outcome.isPresent()) {
       return memory.outcome.get();
     }
+    if (memory.cancelledSince().isPresent()) {
+      return RunState.HELD;
+    }
     if (run.paused()) {
       return RunState.PAUSED;
     }

@@ -40,6 +40,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Builds the views of a run from its memory. */
 public final class RunViews {
@@ -79,7 +80,9 @@ public final class RunViews {
 
   private Open open(List<RequestViews.Whole> asked, Fold fold, List<Node> focus) {
     return new Open(
-        heldSteps.shown(fold::shows),
+        Stream.concat(
+                heldSteps.cancellation().shown().stream(), heldSteps.shown(fold::shows).stream())
+            .toList(),
         asked.stream().map(it -> requests.shown(it, fold, focus)).toList(),
         forms.shown());
   }
@@ -104,7 +107,14 @@ public final class RunViews {
       }
     });
     List<HeldStep> held =
-        heldSteps.shown(it -> isNew.test("hold " + it.path + " " + run.step(it).holds.count()));
+        new ArrayList<>(
+            heldSteps.shown(
+                it -> isNew.test("hold " + it.path + " " + run.step(it).holds.count())));
+    heldSteps
+        .cancellation()
+        .shown()
+        .filter(it -> isNew.test("hold " + it.path() + " " + it.revision()))
+        .ifPresent(held::add);
     List<OpenForm> asked =
         forms.shown().stream()
             .filter(it -> isNew.test("form " + it.path() + " " + it.revision()))
@@ -205,7 +215,8 @@ public final class RunViews {
                 .sum();
     return new LeftOut(
         run.tree.body().size() - fold.body.size(),
-        run.holds().size() - view.open().held().size(),
+        (int)
+            run.holds().keySet().stream().map(run.tree::node).filter(it -> !fold.shows(it)).count(),
         covered,
         undoable,
         hidden.size() - undone - undoable,

@@ -35,7 +35,10 @@ public record HeldCard(String headline, String why, List<Way> ways, List<CardRow
    */
   public record Way(String word, String label, String meaning, List<String> preview) {
     public static Way of(RunView run, HeldStep held, String word, Locale language) {
-      String key = (held.unknown() && ANSWERS.contains(word) ? "way.unknown." : "way.") + word;
+      boolean goesOn = held.path().equals(HeldStep.CANCELLATION) && word.equals("retry");
+      String key =
+          (held.unknown() && ANSWERS.contains(word) ? "way.unknown." : "way.")
+              + (goesOn ? "go-on" : word);
       return new Way(
           word,
           (word.equals("undo") && RollbackPreview.leavesEveryChange(run)

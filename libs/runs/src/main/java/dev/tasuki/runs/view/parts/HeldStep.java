@@ -42,6 +42,9 @@ public record HeldStep(
     @Beside Text whyText,
     Optional<RetryPreview> retry,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<WayPreview> previews) {
+  /** The path at which a run that was cancelled in Temporal asks. It is that of no step. */
+  public static final String CANCELLATION = "temporal-cancellation";
+
   public HeldStep {
     whyText = Text.beside(why, whyText);
 

@@ -1,6 +1,8 @@
 package dev.tasuki.runs.view.run;
 
+import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.values.message.Text;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -157,7 +159,9 @@ public final class StepTitles {
 
   /** The title for a step path or a change's label; the label itself if there is none. */
   public Text name(String label) {
-    return titles.apply(label).orElse(Text.literal(label));
+    return label.equals(HeldStep.CANCELLATION)
+        ? Pause.CANCELLED
+        : titles.apply(label).orElse(Text.literal(label));
   }
 
   /** The titles that these texts and labels need, for a reader who has not the whole run. */

@@ -1,0 +1,121 @@
+package dev.tasuki.workflows.interpreter.holds;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.CancelledRun;
+import dev.tasuki.runs.signed.CommandRecord;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.attempts.Attempts;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.ServiceCall;
+import dev.tasuki.workflows.interpreter.context.StepTree;
+import dev.tasuki.workflows.interpreter.state.CancellationMemory;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Pauses a run that was cancelled in Temporal, and asks a member whether it goes on, rolls back or
+ * ends. Nobody has signed a cancellation, so it must not decide that.
+ */
+public final class CancellationQuestion {
+  private final Run run;
+  private final Attempts attempts;
+
+  CancellationQuestion(Run run, Attempts attempts) {
+    this.run = run;
+    this.attempts = attempts;
+    run.receivers.call(
+        Purpose.PAUSE_CANCELLED,
+        Object.class,
+        (_, _) -> {},
+        (_, failure) -> run.note(Text.of("cancel.pause-unsent", failure.message())));
+  }
+
+  /** A run that is being left as it is has nothing to ask. */
+  public void ask() {
+    if (!run.memory.leaves()) {
+      CancellationMemory memory = run.memory.cancellation.orElseGet(CancellationMemory::new);
+      run.memory.cancellation = Optional.of(memory);
+      memory.count++;
+      memory.asksSince = Optional.of(run.now);
+    }
+  }
+
+  /** Ends the question, because a member or the parent has said how the run goes on. */
+  public void close() {
+    if (run.memory.cancelledSince().isPresent()) {
+      run.memory.cancellation.orElseThrow().asksSince = Optional.empty();
+      if (run.memory.ending.isEmpty() || run.memory.unwinding) {
+        attempts.lifted();
+      }
+    }
+  }
+
+  /**
+   * Has a starter begin or end the signed pause, one call at a time so that they keep their order.
+   */
+  public void sendPause() {
+    boolean wanted = run.memory.cancelledSince().isPresent();
+    if (run.memory.cancellation.filter(it -> it.pauseSent != wanted).isPresent()
+        && run.memory.pending.values().stream()
+            .noneMatch(it -> it.purpose() == Purpose.PAUSE_CANCELLED)) {
+      run.memory.cancellation.get().pauseSent = wanted;
+      run.call(
+          StepTree.ROOT,
+          ServiceCall.PAUSE_CANCELLED,
+          "",
+          new CancelledRun(run.reference.workflowId(), wanted),
+          wanted ? "pauses the cancelled run" : "ends the pause");
+    }
+  }
+
+  boolean isAnsweredBy(CommandRecord command) {
+    return command.step().equals(HeldStep.CANCELLATION) && run.memory.cancelledSince().isPresent();
+  }
+
+  void check(CommandRecord command) {
+    HeldStep asked = shown().orElseThrow();
+    if (command.revision() != asked.revision()) {
+      throw new RunbookException(
+          RunbookError.NOT_HELD,
+          Text.of("order.held-again", command.step(), asked.revision(), command.revision()));
+    }
+    if (!asked.ways().contains(command.wayOn())) {
+      throw new RunbookException(
+          RunbookError.NOT_HELD,
+          Text.of(
+              "refused.way",
+              command.step(),
+              command.wayOn().word(),
+              String.join(", ", asked.wayWords())));
+    }
+  }
+
+  /** The question, as a hold. */
+  public Optional<HeldStep> shown() {
+    Text why = Text.of("cancel.asks");
+    return run.memory
+        .cancelledSince()
+        .map(since ->
+            new HeldStep(
+                HeldStep.CANCELLATION,
+                run.memory.cancellation.orElseThrow().count,
+                why.english(),
+                RunbookError.PAUSED.id(),
+                false,
+                run.memory.ending.isEmpty()
+                    ? List.of(WayOn.RETRY, WayOn.UNDO, WayOn.ABORT)
+                    : List.of(WayOn.RETRY, WayOn.ABORT),
+                since,
+                "",
+                new TreeMap<>(),
+                List.of(),
+                List.of(),
+                false,
+                why));
+  }
+}
