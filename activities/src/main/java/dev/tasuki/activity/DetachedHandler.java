@@ -2,6 +2,9 @@ package dev.tasuki.activity;
 
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
+import dev.tasuki.runs.binding.BoundPart;
+import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * A handler of the repeat class {@code attach}, whose work goes on without a worker. Each method is
@@ -11,6 +14,13 @@ import dev.tasuki.protocol.activity.ExecutionReport;
  * <p>This interface is internal, and not part of the API of own actions.
  */
 public non-sealed interface DetachedHandler<I extends Record, O> extends ActionHandler<I, O> {
+  /**
+   * The files that the work calls, with their digests. The input is asked for only if it is needed.
+   */
+  default List<BoundPart> calledFiles(Supplier<I> input, Attempt attempt) {
+    return List.of();
+  }
+
   /** Prepares the place, and begins nothing. It can be repeated. */
   Execution.Reserved reserve(I input, Attempt attempt);
 

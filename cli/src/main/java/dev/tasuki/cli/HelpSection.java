@@ -41,6 +41,7 @@ import dev.tasuki.cli.pause.PauseCommand;
 import dev.tasuki.cli.pause.ResumeCommand;
 import dev.tasuki.cli.plugin.SdkCommand;
 import dev.tasuki.cli.run.AbortCommand;
+import dev.tasuki.cli.run.AcceptCommand;
 import dev.tasuki.cli.run.AnswerCommand;
 import dev.tasuki.cli.run.ApproveCommand;
 import dev.tasuki.cli.run.CloseCommand;
@@ -105,6 +106,7 @@ public enum HelpSection {
       CloseCommand.class,
       AbortCommand.class,
       PassCommand.class,
+      AcceptCommand.class,
       PauseCommand.class,
       ResumeCommand.class,
       IncidentGroup.class,

@@ -8,7 +8,7 @@ steps:
   - id: pause
     gate: Pause the queue?
     action: script.run
-    with: { runner: local, script: psql -c "call pause()" }
+    with: { runner: local, script: git pull && ./pause.sh, unbound: The branch is reviewed. }
     undo:
       - action: script.run
-        with: { runner: local, script: psql -c "call resume()" }
+        with: { runner: local, script: psql -f /srv/app/resume.sql, unbound: The branch is reviewed. }

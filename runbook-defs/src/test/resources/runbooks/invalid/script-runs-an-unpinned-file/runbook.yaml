@@ -8,7 +8,7 @@ steps:
   - id: pause
     gate: Pause the queue?
     action: script.run
-    with: { runner: local, script: ./pause.sh }
+    with: { runner: local, script: git pull && ./pause.sh }
     undo:
       - action: script.run
-        with: { runner: local, script: psql -f resume.sql }
+        with: { runner: local, script: psql -f "$APP/resume.sql" }

@@ -13,6 +13,7 @@ import dev.tasuki.activities.dispatch.ActionActivity;
 import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.activities.dispatch.HandlerList;
 import dev.tasuki.activities.dispatch.StoreEvidence;
+import dev.tasuki.activities.dispatch.SurveyBindings;
 import dev.tasuki.activities.hosting.HostingClusters;
 import dev.tasuki.activities.hosting.HostingWarnings;
 import dev.tasuki.activities.hosting.ThisMachine;
@@ -69,6 +70,7 @@ import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Announced;
 import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.protocol.activity.TargetRequest;
+import dev.tasuki.protocol.binding.ConfiguredDestinations;
 import dev.tasuki.protocol.incident.IncidentCard;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.UsedIds;
@@ -343,7 +345,9 @@ final class HandlerFactory {
             .withPlugins(
                 plugins.handlers(new ContextSources(clusters, aws, outbound, secrets)),
                 plugins::whyUnusable)
+            .goingTo(new ConfiguredDestinations(configuration, clusters::server))
             .withWarnings(new HostingWarnings(hosting(configuration, clusters), aws));
+    engine.add(new SurveyBindings(handlers, verifier, InstantSource.system()));
     Addressees people = installation.people();
     engine.add(
         slackApi

@@ -28,6 +28,7 @@ import dev.tasuki.workflows.run.TaskQueues;
 import dev.tasuki.workflows.run.slack.ChoicesOfCluster;
 import dev.tasuki.workflows.run.slack.FinalUpdate;
 import dev.tasuki.workflows.standing.StandingOfNamespace;
+import dev.tasuki.workflows.standing.SurveyOfTarget;
 import dev.tasuki.workflows.targetcount.TargetCountOfRun;
 import io.micronaut.context.annotation.Factory;
 import io.temporal.client.WorkflowClient;
@@ -95,7 +96,10 @@ final class TemporalWorkers {
         StandingOfNamespace.register(worker, verifier);
         BreakersOfTarget.register(worker, verifier, configuration.language());
         worker.registerWorkflowImplementationTypes(
-            FinalUpdate.class, ChoicesOfCluster.class, UnitsOfOrganization.class);
+            FinalUpdate.class,
+            ChoicesOfCluster.class,
+            SurveyOfTarget.class,
+            UnitsOfOrganization.class);
         FairLock.register(worker, configuration.language());
         LedIncident.register(worker, verifier, LedIncident.LONGEST_HISTORY);
         worker.registerWorkflowImplementationTypes(

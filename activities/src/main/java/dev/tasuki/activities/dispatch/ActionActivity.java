@@ -17,6 +17,7 @@ import dev.tasuki.protocol.activity.SharedAnswer;
 import dev.tasuki.protocol.activity.SharedCall;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.telemetry.LogFields;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.trust.Proven;
 import io.temporal.activity.Activity;
@@ -238,9 +239,12 @@ public final class ActionActivity implements DynamicActivity {
     boolean failedOver =
         new ChangeAdmission(credentials, switches, resetCheck, failures)
             .check(handler, phase, task, change, changes);
+    CallBinding binding = new CallBinding(handlers.destinations(), handler.contract(), call);
+    List<BoundPart> reached = reached(binding, handler, phase, changes);
     try (TemporalAttempt attempt = attempt(handler, call, proven, phase, task, pass)) {
       AttemptJournal record =
-          new AttemptJournal(journal, handler.contract(), attempt, task, failedOver);
+          new AttemptJournal(
+              journal, handler.contract(), attempt.reaching(reached), task, failedOver, reached);
       try {
         return new HandlerCall<>(
                 handler,
@@ -248,7 +252,8 @@ public final class ActionActivity implements DynamicActivity {
                 record,
                 answers,
                 new AnswerOffload(task.encoder()),
-                handlers.warnings())
+                handlers.warnings(),
+                binding)
             .run(phase);
       } catch (AttemptJournal.HistoryLost e) {
         throw e.asFailure();
@@ -264,6 +269,23 @@ public final class ActionActivity implements DynamicActivity {
                     attempt.noted(),
                     attempt.untouched())));
       }
+    }
+  }
+
+  /** Refuses a call that would go elsewhere than it may, and returns where a change goes. */
+  private List<BoundPart> reached(
+      CallBinding binding, ActionHandler<?, ?> handler, ActionPhase phase, boolean acts) {
+    boolean changes = changes(handler, binding.call());
+    try {
+      if (List.of(ActionPhase.ACT, ActionPhase.RESERVE, ActionPhase.PROBE).contains(phase)) {
+        binding.check(!changes && !(handler instanceof DetachedHandler));
+      }
+      return changes && (acts || phase == ActionPhase.PROBE || phase == ActionPhase.FOLLOW)
+          ? binding.present()
+          : List.of();
+    } catch (RuntimeException e) {
+      throw failures.map(
+          e, new FailureMapper.Progress(phase.activityOf(handler.contract().name()), acts, false));
     }
   }
 

@@ -18,9 +18,13 @@ import dev.tasuki.protocol.journal.AttemptEntries;
 import dev.tasuki.protocol.journal.IntentId;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.runs.binding.Binding;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.values.message.Text;
 import io.temporal.failure.ApplicationFailure;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +38,7 @@ final class AttemptJournal {
   private final Journal journal;
   private final AttemptEntries entries;
   private final Attempt attempt;
+  private final ActionCall call;
   private final long deadlineNanos;
   private final ActionContract<?, ?> contract;
 
@@ -64,22 +69,23 @@ final class AttemptJournal {
       ActionContract<?, ?> contract,
       Attempt attempt,
       ActivityTask task,
-      boolean failedOver) {
+      boolean failedOver,
+      List<BoundPart> reached) {
     this.failedOver = failedOver;
     this.journal = journal;
     this.attempt = attempt;
+    this.call = attempt.call().boundBy(Optional.of(new Binding(reached, false, List.of())));
     this.contract = contract;
     this.deadlineNanos = System.nanoTime() + task.startToClose().toNanos();
     this.entries =
         new AttemptEntries(
             contract.name(),
-            attempt.call(),
+            call,
             DeclaredAction.ofTeam(contract).map(DeclaredAction::implementation));
   }
 
   /** Records the intent to make a change, and throws if the handler must not proceed. */
   void intend() {
-    ActionCall call = attempt.call();
     if (!journal.recentIds(entries.intentIdOfEarlierRelease()).isEmpty()
         || !journal.appendFirst(
             entries.intent(attempt.proven().requester(), attempt.proven().approvers()))) {
@@ -100,7 +106,6 @@ final class AttemptJournal {
 
   /** The attempts of this step that may have changed something, and that the run does not know. */
   private Stream<IntentId> forgotten() {
-    ActionCall call = attempt.call();
     return IntentId.of(call).stream()
         .flatMap(own -> IntentId.inJournal(journal, own.parent(), own.run(), own.step()).stream())
         .filter(it -> !call.sent().orElseThrow().times().contains(it.time()));
@@ -111,20 +116,17 @@ final class AttemptJournal {
    * themselves.
    */
   private boolean mayHaveHadOtherTokens() {
-    ActionCall call = attempt.call();
     if ((failedOver || journal.equals(Journal.NONE))
         && attempt.proven().root().isPresent()
         && DeclaredAction.ofTeam(contract).isEmpty()
         && contract.repeat() != Repeat.ATTACH) {
       return true;
     }
-    return forgotten()
-        .anyMatch(it -> !it.request().equals(IntentId.of(call).orElseThrow().request()));
+    return forgotten().anyMatch(it -> !it.asksTheSame(IntentId.of(call).orElseThrow()));
   }
 
   /** A probe cannot rule out a forgotten attempt that used other inputs, settings or tokens. */
   ProbeAnswer probed(ProbeAnswer found, ActionHandler<?, ?> prober) {
-    ActionCall call = attempt.call();
     // A loss of history can also take the note in which a known attempt has named its settings.
     boolean blind =
         found instanceof ProbeAnswer.DidNotHappen

@@ -33,6 +33,12 @@ public final class EngineAttempts {
    * @param since a time no later than the first attempt
    */
   public static <T> T within(Target target, String key, Instant since, Function<Attempt, T> work) {
+    return within("", target, key, since, work);
+  }
+
+  /** The same on behalf of a runbook, whose runners the work may use. */
+  public static <T> T within(
+      String runbook, Target target, String key, Instant since, Function<Attempt, T> work) {
     ActivityExecutionContext context = Activity.getExecutionContext();
     ActivityInfo info = context.getInfo();
     String workflow = Objects.requireNonNull(info.getWorkflowId());
@@ -40,7 +46,7 @@ public final class EngineAttempts {
         new ActionCall(
             new TreeMap<>(),
             target,
-            new RunReference(workflow, workflow, ""),
+            new RunReference(workflow, workflow, runbook),
             Mode.EXECUTE,
             key,
             1,

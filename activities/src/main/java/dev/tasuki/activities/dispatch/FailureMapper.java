@@ -65,7 +65,9 @@ public final class FailureMapper {
     FailureDetails known = details(thrown, progress);
     RunbookError error = RunbookError.byId(known.code()).orElse(RunbookError.INTERNAL_ERROR);
     boolean untouched = progress.untouched() && error.category().definite();
-    FailureDetails details = known.after(progress.auditIds(), progress.noted(), untouched);
+    SortedMap<String, Object> noted =
+        thrown instanceof BindingChanged changed ? changed.noted() : progress.noted();
+    FailureDetails details = known.after(progress.auditIds(), noted, untouched);
     return built(details, progress.changes() || !error.category().passing());
   }
 
@@ -106,6 +108,9 @@ public final class FailureMapper {
           Optional.empty(),
           Optional.empty(),
           Optional.of(off.standstill(progress.sent())));
+    }
+    if (thrown instanceof BindingChanged changed) {
+      return details(RunbookError.APPROVAL_STALE, changed.text(), Optional.empty());
     }
     if (thrown instanceof RunbookException known) {
       return details(afterSending(known.error(), progress), known.text(), Optional.empty());

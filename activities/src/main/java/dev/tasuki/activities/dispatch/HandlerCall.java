@@ -15,7 +15,9 @@ import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.input.Inputs;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.values.message.Text;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -28,15 +30,16 @@ record HandlerCall<I extends Record, O>(
     AttemptJournal journal,
     Answers answers,
     AnswerOffload offload,
-    PreviewWarnings warnings) {
+    PreviewWarnings warnings,
+    CallBinding binding) {
   private static final Logger LOG = LoggerFactory.getLogger(ActionActivity.class);
   private static final Look NOTHING = Look.of(new TreeMap<>(), List.of(), Fidelity.NONE);
 
   Object run(ActionPhase phase) {
     return switch (phase) {
       case RESET_CHECK -> offload.ready(NOTHING);
-      case IDENTIFY -> offload.ready(ApprovedFacts.withImplementation(handler, NOTHING));
-      case LOOK -> offload.ready(ApprovedFacts.withImplementation(handler, look()));
+      case IDENTIFY -> offload.ready(bound(NOTHING));
+      case LOOK -> offload.ready(bound(look()));
       case PROBE ->
           offload.ready(answers.reduced(journal.probed(probe(), handler), handler, attempt.call()));
       case RESERVE -> offload.ready(detached().reserve(approvedInput(), attempt));
@@ -56,6 +59,16 @@ record HandlerCall<I extends Record, O>(
     return handler.contract().choose(attempt.call().input()) instanceof ContractFacts facts
         ? warnings.addedTo(look, facts, attempt)
         : look;
+  }
+
+  /** Adds what an approval of the call binds besides its inputs and facts. */
+  private Look bound(Look look) {
+    List<BoundPart> parts = new ArrayList<>(binding.present());
+    if (handler instanceof DetachedHandler<I, O> detached
+        && attempt.call().mode() == Mode.EXECUTE) {
+      parts.addAll(detached.calledFiles(this::input, attempt));
+    }
+    return ApprovedFacts.withImplementation(handler, look).binding(parts);
   }
 
   private ContractFacts facts() {
@@ -117,7 +130,7 @@ record HandlerCall<I extends Record, O>(
       journal.intend();
     }
     detached().start(input, attempt);
-    return new ActionAnswer(new TreeMap<>(), changes);
+    return new ActionAnswer(new TreeMap<>(), changes).reaching(attempt.reached());
   }
 
   private Object act() {
@@ -134,7 +147,8 @@ record HandlerCall<I extends Record, O>(
         answers
             .reduced(whole, facts, call)
             .advising(whole.changed() ? attempt.advice() : List.of())
-            .audited(attempt.auditIds());
+            .audited(attempt.auditIds())
+            .reaching(attempt.reached());
     journal.answered(answer);
     if (facts.risk().changes()) {
       LOG.info(

@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.binding.Destinations;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,7 @@ public final class HandlerList {
   private final Set<String> unconfigured;
   private final Function<String, Optional<Text>> whyUnusable;
   private final PreviewWarnings warnings;
+  private final Destinations destinations;
 
   /**
    * Validates the handlers and indexes them by action.
@@ -34,15 +36,17 @@ public final class HandlerList {
    *     without comparing it with its approval
    */
   public HandlerList(List<? extends ActionHandler<?, ?>> handlers, Set<String> unconfigured) {
-    this(handlers, unconfigured, _ -> Optional.empty(), PreviewWarnings.NONE);
+    this(handlers, unconfigured, _ -> Optional.empty(), PreviewWarnings.NONE, Destinations.NONE);
   }
 
   private HandlerList(
       List<? extends ActionHandler<?, ?>> handlers,
       Set<String> unconfigured,
       Function<String, Optional<Text>> whyUnusable,
-      PreviewWarnings warnings) {
+      PreviewWarnings warnings,
+      Destinations destinations) {
     this.warnings = warnings;
+    this.destinations = destinations;
     this.whyUnusable = whyUnusable;
     this.unconfigured = Set.copyOf(unconfigured);
     for (ActionHandler<?, ?> handler : handlers) {
@@ -64,12 +68,25 @@ public final class HandlerList {
 
   public HandlerList with(List<? extends ActionHandler<?, ?>> more) {
     return new HandlerList(
-        Stream.concat(all().stream(), more.stream()).toList(), unconfigured, whyUnusable, warnings);
+        Stream.concat(all().stream(), more.stream()).toList(),
+        unconfigured,
+        whyUnusable,
+        warnings,
+        destinations);
   }
 
   /** The same handlers, whose previews get these warnings. */
   public HandlerList withWarnings(PreviewWarnings added) {
-    return new HandlerList(all(), unconfigured, whyUnusable, added);
+    return new HandlerList(all(), unconfigured, whyUnusable, added, destinations);
+  }
+
+  /** The same handlers, whose calls go where these say. */
+  public HandlerList goingTo(Destinations places) {
+    return new HandlerList(all(), unconfigured, whyUnusable, warnings, places);
+  }
+
+  Destinations destinations() {
+    return destinations;
   }
 
   PreviewWarnings warnings() {
@@ -98,7 +115,8 @@ public final class HandlerList {
             taken.contains(action)
                 ? Optional.of(Text.of("plugin-code.taken", action))
                 : reasons.apply(action),
-        warnings);
+        warnings,
+        destinations);
   }
 
   public List<ActionHandler<?, ?>> all() {

@@ -7,6 +7,8 @@ import dev.tasuki.catalogue.Timing;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.LeftOpen;
+import dev.tasuki.runs.binding.Binding;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.trust.Proven;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -70,6 +72,7 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
   private volatile boolean cleaning;
   private volatile boolean shared;
   private volatile int readAttempt = 1;
+  private volatile List<BoundPart> reached = List.of();
 
   /** An additional check, besides Temporal's, that must pass before a change is sent. */
   @FunctionalInterface
@@ -124,6 +127,25 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
   TemporalAttempt interruptible(boolean atOnce) {
     interruptible = atOnce;
     return this;
+  }
+
+  /** Sets where its change goes. The run learns that even if the attempt is lost. */
+  TemporalAttempt reaching(List<BoundPart> parts) {
+    reached = parts;
+    return this;
+  }
+
+  List<BoundPart> reached() {
+    return reached;
+  }
+
+  private SortedMap<String, Object> details() {
+    if (reached.isEmpty()) {
+      return progress;
+    }
+    SortedMap<String, Object> details = new TreeMap<>(progress);
+    details.put(Binding.REACHED, reached);
+    return Json.tree(details);
   }
 
   TemporalAttempt sharing(boolean withOthers) {
@@ -272,7 +294,7 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
 
   /** The progress to pass to the next attempt; empty if this one has sent nothing. */
   SortedMap<String, Object> noted() {
-    return sent ? progress : Collections.emptySortedMap();
+    return sent ? details() : Collections.emptySortedMap();
   }
 
   /** Whether the target refused each change that was sent, if any was. */
@@ -301,7 +323,7 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
     beating.lock();
     try {
       long from = nanos.getAsLong();
-      Standing answer = heartbeats.beat(progress);
+      Standing answer = heartbeats.beat(details());
       long took = nanos.getAsLong() - from;
       if (answer != Standing.CURRENT && answer != Standing.UNREACHABLE) {
         standing.set(answer);

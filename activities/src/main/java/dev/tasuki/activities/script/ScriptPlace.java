@@ -28,6 +28,16 @@ public interface ScriptPlace extends AutoCloseable {
   }
 
   /**
+   * Reads the digests of files that a script calls, in their order, and runs nothing else. A path
+   * may be a pattern or a folder.
+   *
+   * @param reservation of the script that is about to start. Without one, a place that exists only
+   *     for its script gives {@link BoundPart#UNREAD}
+   * @throws RunbookException {@code FILE_UNPINNED} if the script's identity cannot read one
+   */
+  List<String> digests(List<String> paths, Optional<Reservation> reservation);
+
+  /**
    * Prepares the place for one execution, and runs nothing of the script. A second call with the
    * same name finds what the first has prepared.
    *

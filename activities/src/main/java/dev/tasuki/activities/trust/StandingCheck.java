@@ -14,6 +14,7 @@ import dev.tasuki.protocol.policy.Quorum;
 import dev.tasuki.protocol.standing.StandingClaim;
 import dev.tasuki.protocol.standing.StandingJudge;
 import dev.tasuki.protocol.standing.StandingWatch;
+import dev.tasuki.runs.binding.Rebinding;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.WayOn;
@@ -114,6 +115,10 @@ public final class StandingCheck {
     StandingRecord request = approval.request().body();
     List<String> grantors = quorum(inForce(approval, watch.clock().instant()), claim.gate());
     checkBounds(request, start, claim.changes());
+    List<Rebinding> moved = judge.differences(approval, claim.bound());
+    if (!moved.isEmpty()) {
+      throw outside(request.id(), Text.of("standing.moved", Rebinding.inWords(moved).cut(600)));
+    }
     if (claim.attended()
         || starts.ancestors(starts.executionOf(claim.run())).stream().anyMatch(this::isAttended)) {
       throw outside(request.id(), Text.of("standing.outside.attended"));

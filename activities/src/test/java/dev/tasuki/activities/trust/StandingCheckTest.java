@@ -19,6 +19,7 @@ import dev.tasuki.protocol.standing.StandingRegistry;
 import dev.tasuki.protocol.standing.StandingSettings;
 import dev.tasuki.protocol.standing.StandingWatch;
 import dev.tasuki.record.Mode;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
@@ -77,7 +78,8 @@ final class StandingCheckTest {
               List.of(),
               1,
               1,
-              Forgery.NOW.plus(Duration.ofDays(1))),
+              Forgery.NOW.plus(Duration.ofDays(1)),
+              Optional.empty()),
           Forgery.REQUESTER,
           "nightly",
           Forgery.NOW,
@@ -148,7 +150,8 @@ final class StandingCheckTest {
             old.losses(),
             1,
             1,
-            old.until());
+            old.until(),
+            Optional.empty());
     StandingRecord later = new StandingRecord(id, terms, Forgery.REQUESTER, "again", now, line);
     installation.apply(new StandingEvent.Requested(Forgery.KEYS.signer().sign(later)));
     return later;
@@ -221,7 +224,8 @@ final class StandingCheckTest {
             run.question().digest(),
             List.of(),
             attended,
-            doubt));
+            doubt,
+            List.of()));
   }
 
   private ActionCall call(StandingProof proof) {
@@ -449,6 +453,11 @@ final class StandingCheckTest {
     @Override
     public Optional<Person> grantor(Person signed, Instant at, StandingTerms terms) {
       return run.members.getOrDefault(signed.name(), Optional.of(signed));
+    }
+
+    @Override
+    public Optional<String> valueOf(BoundPart part) {
+      return Optional.empty();
     }
 
     @Override

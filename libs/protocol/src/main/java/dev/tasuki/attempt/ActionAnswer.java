@@ -2,6 +2,7 @@ package dev.tasuki.attempt;
 
 import dev.tasuki.protocol.activity.Keeping;
 import dev.tasuki.protocol.activity.NextAnswer;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.json.LeavesOutEmpty;
 import dev.tasuki.values.message.Beside;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
  * @param next the results of those {@link ActionCall#next} reads that were done, in order
  * @param advice what users must do while the change is in place; for display only
  * @param altered the parts of {@code output} that differ from what the target gave
+ * @param reached where a change went
  */
 @LeavesOutEmpty
 public record ActionAnswer(
@@ -37,11 +39,13 @@ public record ActionAnswer(
     List<NextAnswer> next,
     List<Text> advice,
     @Beside Text flawText,
-    Optional<Alterations> altered) {
+    Optional<Alterations> altered,
+    List<BoundPart> reached) {
   public ActionAnswer {
     advice = List.copyOf(advice);
     auditIds = List.copyOf(auditIds);
     next = List.copyOf(next);
+    reached = List.copyOf(reached);
     output = Collections.unmodifiableSortedMap(new TreeMap<>(output));
     flawText = Text.beside(flaw.orElse(""), flawText);
   }
@@ -57,7 +61,18 @@ public record ActionAnswer(
       List<NextAnswer> next,
       List<Text> advice,
       Text flawText) {
-    this(output, changed, kept, flaw, evidence, auditIds, next, advice, flawText, Optional.empty());
+    this(
+        output,
+        changed,
+        kept,
+        flaw,
+        evidence,
+        auditIds,
+        next,
+        advice,
+        flawText,
+        Optional.empty(),
+        List.of());
   }
 
   /** With a flaw that has only English, as own actions give it. */
@@ -133,7 +148,8 @@ public record ActionAnswer(
         next,
         advice,
         flawText,
-        alterations.ifAny());
+        alterations.ifAny(),
+        reached);
   }
 
   /** Returns a copy with the digest of the stored evidence. */
@@ -148,24 +164,31 @@ public record ActionAnswer(
         next,
         advice,
         flawText,
-        altered);
+        altered,
+        reached);
   }
 
   /** Returns a copy with the audit ids of the requests that were sent. */
   public ActionAnswer audited(List<String> sent) {
     return new ActionAnswer(
-        output, changed, kept, flaw, evidence, sent, next, advice, flawText, altered);
+        output, changed, kept, flaw, evidence, sent, next, advice, flawText, altered, reached);
   }
 
   /** The same, and what was read after it. */
   public ActionAnswer followedBy(List<NextAnswer> results) {
     return new ActionAnswer(
-        output, changed, kept, flaw, evidence, auditIds, results, advice, flawText, altered);
+        output, changed, kept, flaw, evidence, auditIds, results, advice, flawText, altered,
+        reached);
   }
 
   /** The same, and what users have to do because of it. */
   public ActionAnswer advising(List<Text> lines) {
     return new ActionAnswer(
-        output, changed, kept, flaw, evidence, auditIds, next, lines, flawText, altered);
+        output, changed, kept, flaw, evidence, auditIds, next, lines, flawText, altered, reached);
+  }
+
+  public ActionAnswer reaching(List<BoundPart> parts) {
+    return new ActionAnswer(
+        output, changed, kept, flaw, evidence, auditIds, next, advice, flawText, altered, parts);
   }
 }

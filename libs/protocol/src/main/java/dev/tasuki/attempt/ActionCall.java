@@ -10,6 +10,7 @@ import dev.tasuki.protocol.activity.SentAttempts;
 import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.binding.Binding;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.values.json.Json;
@@ -45,6 +46,7 @@ import java.util.TreeMap;
  * @param alertResolved when the source reported the run's alert as resolved
  * @param execution present for an action of the repeat class {@code attach}
  * @param sent present for a change
+ * @param binding where the call may go; absent if it may go anywhere
  */
 @LeavesOutEmpty
 public record ActionCall(
@@ -68,7 +70,8 @@ public record ActionCall(
     List<NextRead> next,
     Optional<Instant> alertResolved,
     Optional<Execution> execution,
-    Optional<SentAttempts> sent) {
+    Optional<SentAttempts> sent,
+    Optional<Binding> binding) {
   /** Matches every attempt group. After a reset, the run no longer knows how many there were. */
   public static final int ANY_GROUP = 0;
 
@@ -124,6 +127,7 @@ public record ActionCall(
         next,
         alertResolved,
         execution,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -254,7 +258,8 @@ public record ActionCall(
         next,
         alertResolved,
         execution,
-        sent);
+        sent,
+        binding);
   }
 
   /** The same with inputs that responders have changed. */
@@ -279,12 +284,12 @@ public record ActionCall(
 
   /** The same in a run that has heard when its alert was resolved. */
   public ActionCall alertResolvedAt(Optional<Instant> at) {
-    return with(at, execution, sent);
+    return with(at, execution, sent, binding);
   }
 
   /** The same call, about one execution at the step's place. */
   public ActionCall about(Execution one) {
-    return with(alertResolved, Optional.of(one), sent);
+    return with(alertResolved, Optional.of(one), sent, binding);
   }
 
   /** The same call, with what the run knows of the step's attempts. */
@@ -292,11 +297,20 @@ public record ActionCall(
     return with(
         alertResolved,
         execution,
-        Optional.of(attempts).filter(it -> !it.equals(SentAttempts.NONE)));
+        Optional.of(attempts).filter(it -> !it.equals(SentAttempts.NONE)),
+        binding);
+  }
+
+  /** The same call, which may go only there. */
+  public ActionCall boundBy(Optional<Binding> bound) {
+    return with(alertResolved, execution, sent, bound);
   }
 
   private ActionCall with(
-      Optional<Instant> at, Optional<Execution> one, Optional<SentAttempts> attempts) {
+      Optional<Instant> at,
+      Optional<Execution> one,
+      Optional<SentAttempts> attempts,
+      Optional<Binding> bound) {
     return new ActionCall(
         input,
         target,
@@ -318,7 +332,8 @@ public record ActionCall(
         next,
         at,
         one,
-        attempts);
+        attempts,
+        bound);
   }
 
   /** The call of one of the next reads: its first attempt, under no approval. */
@@ -368,6 +383,7 @@ public record ActionCall(
         reads,
         alertResolved,
         execution,
-        sent);
+        sent,
+        binding);
   }
 }

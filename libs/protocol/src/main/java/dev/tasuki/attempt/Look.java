@@ -1,6 +1,8 @@
 package dev.tasuki.attempt;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import java.util.Collections;
@@ -16,25 +18,32 @@ import java.util.TreeMap;
  *     run itself changed
  * @param effects lines for users, at most 20, such as {@code evicts 7 pods, 2 of them of shop/api}
  * @param fidelity how much was proved
+ * @param bound where the step would go, and the files that it would call
  */
 public record Look(
     SortedMap<String, Object> facts,
     List<String> effects,
     Fidelity fidelity,
-    @Beside List<Text> effectTexts) {
+    @Beside List<Text> effectTexts,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BoundPart> bound) {
   public Look {
     facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
     effects = List.copyOf(effects);
+    bound = List.copyOf(bound);
     effectTexts = Text.beside(effects, effectTexts);
   }
 
   /** With effects that are shown as they are, in every language. */
   public Look(SortedMap<String, Object> facts, List<String> effects, Fidelity fidelity) {
-    this(facts, effects, fidelity, effects.stream().map(Text::literal).toList());
+    this(facts, effects, fidelity, effects.stream().map(Text::literal).toList(), List.of());
   }
 
   /** With effects for every language. */
   public static Look of(SortedMap<String, Object> facts, List<Text> effects, Fidelity fidelity) {
-    return new Look(facts, Text.inEnglish(effects), fidelity, effects);
+    return new Look(facts, Text.inEnglish(effects), fidelity, effects, List.of());
+  }
+
+  public Look binding(List<BoundPart> parts) {
+    return new Look(facts, effects, fidelity, effectTexts, parts);
   }
 }

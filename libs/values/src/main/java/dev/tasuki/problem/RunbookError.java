@@ -90,7 +90,7 @@ public enum RunbookError {
       AUTHOR,
       "An identity for a cluster can escalate its permissions or impersonate others."),
   OWN_ACTION_INVALID("TSK234", AUTHOR, "A plug-in or a declared workflow cannot be used."),
-  FILE_UNPINNED("TSK239", AUTHOR, "A script runs a file whose content no approval covers."),
+  FILE_UNPINNED("TSK239", AUTHOR, "A script calls a file that no approval can bind."),
   // Requests and decisions.
   USAGE_WRONG("TSK301", USAGE, "A command or request is malformed."),
   RUNBOOK_UNKNOWN("TSK302", USAGE, "No runbook of this name is loaded."),
@@ -153,6 +153,10 @@ public enum RunbookError {
       "TSK344",
       REFUSED,
       "An undo needs an output that is not known, or cannot follow a replaced input."),
+  PLACE_CHANGED(
+      "TSK347",
+      REFUSED,
+      "An undo or a finally would go to another place, or call another file, than was approved."),
   SYSTEM_MISSING(
       "TSK345",
       REFUSED,

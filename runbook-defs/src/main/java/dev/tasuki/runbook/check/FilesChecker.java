@@ -284,7 +284,7 @@ public final class FilesChecker {
     Linked linked = linker.link(file.body().orElseThrow(), problems);
     // The build has checked the shipped files, but not with a user's files or settings.
     if (!file.shipped() || (!linked.hidden() && isAffected(linked, own))) {
-      RunbookChecker.check(linked, file.source().beside(), catalogue, configuration, problems);
+      RunbookChecker.check(linked, catalogue, configuration, problems);
     }
     if (linked.kind() == FileKind.RUNBOOK && !(file.shipped() && linked.hidden())) {
       configuration.ifPresent(

@@ -11,7 +11,7 @@ import dev.tasuki.runbook.check.input.RunsFit;
 import dev.tasuki.runbook.check.input.ScriptsFit;
 import dev.tasuki.runbook.check.input.TriggersFill;
 import dev.tasuki.runbook.check.safety.BranchesApart;
-import dev.tasuki.runbook.check.safety.CalledFilesPinned;
+import dev.tasuki.runbook.check.safety.CalledFilesBound;
 import dev.tasuki.runbook.check.safety.CleanupItemsSeen;
 import dev.tasuki.runbook.check.safety.CoversUsed;
 import dev.tasuki.runbook.check.safety.DraftReviewed;
@@ -32,7 +32,6 @@ import dev.tasuki.runbook.link.Linked;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
-import dev.tasuki.values.yaml.FilesBeside;
 import dev.tasuki.values.yaml.SourceText;
 import java.util.List;
 import java.util.Optional;
@@ -112,7 +111,6 @@ public final class RunbookChecker {
   /** Adds all that is wrong with the meaning of a file, whatever it is. */
   static void check(
       Linked linked,
-      FilesBeside beside,
       Catalogue catalogue,
       Optional<TasukiConfiguration> configuration,
       Problems problems) {
@@ -125,7 +123,7 @@ public final class RunbookChecker {
     if (linked.kind() == FileKind.RUNBOOK) {
       new DraftReviewed(NamedFiles.of(linked)).check(subject);
     }
-    new CalledFilesPinned(beside).check(subject);
+    new CalledFilesBound().check(subject);
     configuration.ifPresent(known -> new NamesConfigured(known).check(subject));
     new GitEditsFit(configuration, linked.kind() == FileKind.RUNBOOK).check(subject);
     configuration.ifPresent(known -> new RunnersAllow(known, NamedFiles.of(linked)).check(subject));

@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.script;
 
+import dev.tasuki.catalogue.script.CalledFiles;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptCode;
 import dev.tasuki.catalogue.script.ScriptRules;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Reads the script of a step from a checked or pinned definition. */
 public final class WrittenScript {
@@ -33,6 +35,42 @@ public final class WrittenScript {
                 text(with, "probe"),
                 ScriptCode.variables(names(with, "env"), names(with, RunScript.FILES)),
                 names(with, "secrets")));
+  }
+
+  /**
+   * The files that the step's script calls; empty if the action runs no script.
+   *
+   * @param isKnown says whether a variable's template has its value when approval is requested
+   */
+  public static Optional<CalledFiles> calledFiles(
+      String action, Map<String, ?> with, Predicate<String> isKnown) {
+    Map<String, String> env = new TreeMap<>();
+    if (with.get("env") instanceof Map<?, ?> variables) {
+      variables.forEach((name, value) -> {
+        String written = value.toString();
+        TemplateText.parse(written)
+            .literal()
+            .or(() -> Optional.of(written).filter(isKnown).map(WrittenScript::placeholder))
+            .ifPresent(it -> env.put(name.toString(), it));
+      });
+    }
+    return of(action, with).map(code -> CalledFiles.of(code, env));
+  }
+
+  /** Leaves out of {@link #shown} inputs what is not known yet. */
+  public static SortedMap<String, Object> known(Map<?, ?> shown) {
+    SortedMap<String, Object> known = new TreeMap<>();
+    shown.forEach((name, value) -> {
+      if (ShownScript.templateOf(value).isEmpty()) {
+        known.put(name.toString(), value instanceof Map<?, ?> inner ? known(inner) : value);
+      }
+    });
+    return known;
+  }
+
+  /** A path in place of the unknown value, such as {@code /<params.dir>}. */
+  private static String placeholder(String template) {
+    return template.replaceFirst("^\\$", "/\\$").replace("${", "<").replace('}', '>');
   }
 
   /**

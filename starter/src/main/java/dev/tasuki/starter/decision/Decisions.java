@@ -117,9 +117,8 @@ public final class Decisions {
             RunbookError.USAGE_WRONG, Text.of("decision.needs-step", request.wayOn().word()));
       }
       TemporalRuns.Known known = temporal.known(person, run);
-      if (request.wayOn() == WayOn.PASS) {
-        // The run takes this only from those whom the freeze names, who need not be able to start
-        // it.
+      if (request.wayOn().isForApprovers()) {
+        // The run takes this only from approvers, who need not be able to start it.
         allowances.check(
             person, Verb.COMMAND, known.runbook(), known.target(), known.environment());
       } else {

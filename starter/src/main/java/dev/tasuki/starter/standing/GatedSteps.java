@@ -116,6 +116,7 @@ record GatedSteps(PinnedRunbook runbook, Target target) {
   List<String> bindings() {
     return Stream.of(
             Stream.of("target " + target.name()).filter(_ -> target.isPlace()),
+            Stream.of("access " + target.name()).filter(_ -> target.kind().equals("cluster")),
             actions().stream()
                 .filter(it -> code(it).isPresent())
                 .map(it -> "runner " + action(it).with().get("runner")),

@@ -19,6 +19,7 @@ import dev.tasuki.protocol.standing.StandingJudge;
 import dev.tasuki.protocol.standing.StandingWatch;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.Person;
@@ -48,6 +49,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -70,6 +72,7 @@ public final class StandingApprovals implements StandingService {
   private final StandingJudge judge;
   private final StandingWatch watch;
   private final RequestedVersions versions;
+  private final WorkerSurvey survey;
 
   StandingApprovals(
       TasukiConfiguration configuration,
@@ -84,6 +87,7 @@ public final class StandingApprovals implements StandingService {
       Audit audit,
       Clock clock) {
     this.versions = new RequestedVersions(payloads.payloads());
+    this.survey = new WorkerSurvey(client, signer, clock);
     this.runbooks = runbooks;
     this.runs = runs;
     this.targets = targets;
@@ -163,15 +167,8 @@ public final class StandingApprovals implements StandingService {
                   + JournalEntry.shortDigest(person.name() + " " + request.clickId())
                       .substring(0, ID_DIGITS);
           TermsBuilder builder = builder(person, request);
-          StandingRecord record =
-              new StandingRecord(
-                  id,
-                  builder.build(now),
-                  person,
-                  requiredReason(request.reason()),
-                  now,
-                  lineOf(person, request.from().strip()));
-          StandingTerms terms = record.terms();
+          StandingTerms terms = builder.build(now);
+          String reason = requiredReason(request.reason());
           TermsBuilder.checkKnown(
               request.integration().stream().toList(),
               settings.configuration().alerts().keySet().stream(),
@@ -182,6 +179,14 @@ public final class StandingApprovals implements StandingService {
               Verb.EXECUTE,
               terms.runbook(),
               settings.target(terms.target()));
+          StandingRecord record =
+              new StandingRecord(
+                  id,
+                  terms.binding(survey.of(builder.steps(), terms)),
+                  person,
+                  reason,
+                  now,
+                  lineOf(person, request.from().strip()));
           judge.checkAllowed(record);
           var _ = judge.policies(terms);
           versions.keep(builder.steps().runbook());
@@ -379,6 +384,16 @@ public final class StandingApprovals implements StandingService {
         || allowances.may(person, Verb.EXECUTE, terms.runbook(), settings.target(terms.target()))
         || (judge.status(approval, now()).state().compareTo(StandingJudge.State.ACTIVE) <= 0
             && isApprover(person, approval));
+  }
+
+  /** Binds terms that have no places and files to these. */
+  void adopt(StandingApproval approval, Function<GatedSteps, List<BoundPart>> parts) {
+    var _ =
+        watch
+            .registry()
+            .apply(
+                new StandingEvent.Adopted(
+                    approval.id(), text(approval).steps().map(parts).orElse(List.of())));
   }
 
   StandingBoard board() {

@@ -1,7 +1,6 @@
 package dev.tasuki.starter.standing;
 
 import com.google.common.collect.Maps;
-import dev.tasuki.catalogue.script.CalledFiles;
 import dev.tasuki.configuration.policy.StandingRule;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -82,7 +81,7 @@ record TermsBuilder(
     if (gates.isEmpty()) {
       throw wrong(Text.of("standing.no-gate", runbook.id(), rule.risk().word()));
     }
-    checkFilesPinned();
+    WorkerSurvey.checkBindable(steps);
     Optional<String> integration = request.integration().or(defaults::integration);
     ValueBound alerts = alerts(integration.isPresent());
     SortedMap<String, ValueBound> parameters =
@@ -112,19 +111,8 @@ record TermsBuilder(
             "standing.objects-invalid"),
         within(
             request.usesPerDay().orElse(defaults.usesPerDay), MOST_USES, "standing.uses-invalid"),
-        until);
-  }
-
-  private void checkFilesPinned() {
-    List<String> files =
-        steps.actions().stream()
-            .flatMap(it -> GatedSteps.code(it).stream())
-            .flatMap(code -> CalledFiles.of(code).stream())
-            .distinct()
-            .toList();
-    if (!files.isEmpty()) {
-      throw wrong(Text.of("standing.unpinned", Bounded.line(String.join(", ", files), 300)));
-    }
+        until,
+        Optional.empty());
   }
 
   private ValueBound alerts(boolean byAlert) {

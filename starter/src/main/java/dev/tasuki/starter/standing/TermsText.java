@@ -11,6 +11,7 @@ import dev.tasuki.runbook.definition.Undo;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.trigger.ScheduleTimes;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.standing.Loss;
 import dev.tasuki.runs.standing.StandingTerms;
 import dev.tasuki.runs.standing.ValueBound;
@@ -200,6 +201,7 @@ record TermsText(
     lines.add(Text.of("standing.line.alerts", terms.alerts().inWords()));
     lines.add(Text.of("standing.line.risk", terms.risk().word()));
     terms.bindings().forEach((name, digest) -> lines.add(binding(name, digest)));
+    lines.addAll(bound());
     return lines;
   }
 
@@ -210,6 +212,7 @@ record TermsText(
   private List<Text> fixed() {
     List<Text> lines = new ArrayList<>(bounds(false));
     terms.bindings().forEach((name, digest) -> lines.add(binding(name, digest)));
+    lines.addAll(bound());
     lines.add(
         Text.of(
             "standing.line.version",
@@ -218,11 +221,18 @@ record TermsText(
     return lines;
   }
 
+  private List<Text> bound() {
+    return BoundPart.folded(terms.bound().orElse(List.of())).stream()
+        .map(it -> Text.of("standing.line.bound", it.inWords(), it.valueInWords()))
+        .toList();
+  }
+
   private Text binding(String name, String digest) {
     String[] kindAndName = name.split(" ", 2);
     String key =
         switch (kindAndName[0]) {
           case "runner" -> "standing.line.runner";
+          case "access" -> "standing.line.access";
           case "action" -> "standing.line.action";
           default -> "standing.line.target";
         };

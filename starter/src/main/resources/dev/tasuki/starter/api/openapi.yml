@@ -1463,6 +1463,16 @@ components:
           properties:
             longest: { type: string, format: duration }
             standstill: { type: string, format: duration }
+        bound:
+          type: array
+          items:
+            type: object
+            properties:
+              kind: { type: string }
+              name: { type: string }
+              target: { type: string }
+              host: { type: string }
+              value: { type: string }
     HeldStep:
       type: object
       required: [path, revision, why, code, unknown, ways, since, action, input, changeable, needed, proof]
@@ -1822,7 +1832,7 @@ components:
       properties:
         step: { type: string, description: "Empty only to abort the whole run." }
         revision: { type: integer, description: "How often the step was held; 0 for the whole run." }
-        wayOn: { type: string, enum: [retry, skip, done, undo, abort, pass, close, skip-item, retry-failed], description: "undo rolls back the changes and ends the run as failed; abort ends it as aborted; close ends a held run without undoing anything, unless the outcome of a step is unknown." }
+        wayOn: { type: string, enum: [retry, skip, done, undo, abort, pass, accept, close, skip-item, retry-failed], description: "undo rolls back the changes and ends the run as failed; abort ends it as aborted; close ends a held run without undoing anything, unless the outcome of a step is unknown." }
         undo: { type: boolean, default: false, description: "Only for abort; rolls back the changes first, where possible." }
         reason: { type: string, maxLength: 1000 }
         clickId: { $ref: "#/components/schemas/ClickId" }

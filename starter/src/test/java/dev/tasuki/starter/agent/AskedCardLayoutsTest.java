@@ -9,6 +9,7 @@ import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.policy.Policy;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.WayOn;
@@ -390,16 +391,34 @@ final class AskedCardLayoutsTest {
                     List.of(),
                     Text.EMPTY))
             .toList();
+    BoundPart file = BoundPart.named(BoundPart.FILE, "hosts:pay", "none");
     CleanupStep undo =
         new CleanupStep(
             "each.0/restart/undo/back",
             "undo",
             "script.run",
-            new TreeMap<>(Map.of("runner", "hosts", "script", "./start-the-old-one")));
+            new TreeMap<>(
+                Map.of(
+                    "runner",
+                    "hosts",
+                    "script",
+                    "./start-the-old-one",
+                    "unbound",
+                    "It is pulled.")));
     return waitingFor(
         "questions",
         new SampleRequest("gate-id", 1, REQUEST.digest(), "Restart?", "@sre", ASKED)
-            .with(OpenApproval.class, Map.of("steps", steps, "asides", List.of(undo))));
+            .with(
+                OpenApproval.class,
+                Map.of(
+                    "steps",
+                    steps,
+                    "asides",
+                    List.of(undo),
+                    "bound",
+                    List.of(
+                        file.onHost("app-0").withValue("sha256:" + "0123456789abcdef".repeat(4)),
+                        file.onHost("app-1")))));
   }
 
   @ParameterizedTest
@@ -430,8 +449,7 @@ final class AskedCardLayoutsTest {
   @ValueSource(strings = {"en", "ja"})
   void everyFrontEndNamesTheFilesThatAScriptOrItsUndoRuns(Locale language) {
     RunView run = askingForScript("sh pay; grep paid ./ledger", 2);
-    String label = Text.of("asked.row.unpinned").in(language);
-    String files = Text.of("asked.unpinned", "pay, start-the-old-one").in(language);
+    String label = Text.of("asked.row.called").in(language);
     Map<String, String> shown = new TreeMap<>(forUsers(run, language));
     shown.put(
         "channel",
@@ -439,7 +457,15 @@ final class AskedCardLayoutsTest {
             new ApprovalRequestMessage(language, SLACK)
                 .brief(run, run.open().approvals().getFirst())));
 
-    shown.forEach((name, text) -> assertThat(text).as(name).contains(label, files));
+    shown.forEach((name, text) ->
+        assertThat(text)
+            .as(name)
+            .contains(
+                label,
+                "sha256:0123456789ab",
+                "It is pulled.",
+                Text.of("asked.row.unread").in(language),
+                "app-1"));
     assertThat(rowsOf(waitingFor("questions", REQUEST), language)).doesNotContain(label);
   }
 

@@ -289,7 +289,8 @@ final class ForgeryIT {
             List.of(),
             5,
             3,
-            Instant.now().plus(Duration.ofDays(1)));
+            Instant.now().plus(Duration.ofDays(1)),
+            Optional.empty());
     StandingRecord request =
         new StandingRecord(
             "sa-forged",

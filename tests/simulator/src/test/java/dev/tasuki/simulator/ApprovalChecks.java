@@ -9,10 +9,12 @@ import dev.tasuki.runs.view.parts.OpenApproval;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Compares what reaches a target with what approvers were shown. */
 record ApprovalChecks(Scene scene) {
   void sent(Effect.Request request, ActionCall call) {
+    checkUndoGoesToItsChange(request);
     if (scene.plan.written(request.step()).gated().isEmpty()) {
       return;
     }
@@ -22,14 +24,69 @@ record ApprovalChecks(Scene scene) {
             .filter(it -> it.run().equals(request.step().run()))
             .filter(
                 it -> cleanup ? showsCleanup(it.request(), request) : shows(it.request(), request))
+            .filter(it -> binds(it.request(), request, call))
             .filter(it -> cleanup || !scene.worker.departed.contains(it.by()))
             .toList();
     Invariant.APPROVED.require(
         fitting.stream().map(Statements.Approval::by).distinct().count()
                 >= SimulatedWorker.quorum(call.run().runbook())
-            || scene.standing.filter(it -> it.covers(request, call)).isPresent(),
+            || (scene.standing.filter(it -> it.covers(request, call)).isPresent()
+                && isAsGranted(request, call)),
         "too few approvers were shown this change",
         request);
+  }
+
+  private void checkUndoGoesToItsChange(Effect.Request undo) {
+    boolean elsewhere =
+        undo.step().undoes().stream()
+            .flatMap(scene.targets::of)
+            .filter(it -> !it.disowned && !scene.statements.precedesASetBack(it))
+            .map(it -> it.request)
+            .anyMatch(it ->
+                it.site() > 0
+                    && it.site() != undo.site()
+                    && it.action()
+                        .startsWith(undo.action().substring(0, undo.action().indexOf('.'))));
+    Invariant.APPROVED.require(
+        undo.site() == 0
+            || !elsewhere
+            || isAccepted(undo, SimulatedWorker.shown(undo.action(), undo.site())),
+        "an undo went to another site than its change",
+        undo);
+  }
+
+  /** Whether approvers saw the site and the called file as they are now, or have accepted them. */
+  private boolean binds(OpenApproval approval, Effect.Request request, ActionCall call) {
+    return present(request, call)
+        .allMatch(value ->
+            isAccepted(request, value)
+                || approval.bound().stream()
+                    .anyMatch(it ->
+                        it.value().equals(value)
+                            && (!it.namesFile() || it.host().contains(request.host()))));
+  }
+
+  private boolean isAsGranted(Effect.Request request, ActionCall call) {
+    return present(request, call)
+        .allMatch(value ->
+            isAccepted(request, value)
+                || List.of(Hosts.UNEDITED, SimulatedWorker.shown(request.action(), 1))
+                    .contains(value));
+  }
+
+  private Stream<String> present(Effect.Request request, ActionCall call) {
+    return Stream.concat(
+        Stream.of(SimulatedWorker.shown(request.action(), request.site()))
+            .filter(_ -> request.site() > 0),
+        Stream.of(scene.hosts.calledFile(request.host()))
+            .filter(_ -> String.valueOf(call.input().get("script")).contains(Hosts.CALLED)));
+  }
+
+  private boolean isAccepted(Effect.Request request, String value) {
+    return scene.plan.isCleanup(request.step())
+        && scene.statements.accepted.get(request.step().run()).stream()
+            .anyMatch(it ->
+                it.contains("is now \"" + value + "\"") || it.contains("and is \"" + value + "\""));
   }
 
   private boolean shows(OpenApproval approval, Effect.Request request) {

@@ -20,6 +20,7 @@ enum Command implements Deviation {
   UNDO,
   CLOSE,
   PASS_FREEZE,
+  ACCEPT,
   SKIP_ITEM,
   RETRY_FAILED,
   ABORT_AND_UNDO,

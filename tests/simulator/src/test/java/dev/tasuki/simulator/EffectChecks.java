@@ -93,8 +93,6 @@ final class EffectChecks implements Scene.Observer {
             .of(effect.step())
             .filter(
                 it -> it.request.asksTheSame(request) && scene.now().isBefore(it.repeatableFrom))
-            .filter(
-                it -> it.request.site() == request.site() || !exemptions.mayMeetOtherSettings(it))
             .filter(it -> !exemptions.isForgottenManualWork(it) && !exemptions.isOutOfSight(it))
             .count();
     long allowed = change.map(it -> triesThatFit(it, request)).orElse(1L);

@@ -12,23 +12,13 @@ record Exemptions(Scene scene, SimulatedTemporal temporal) {
   }
 
   /**
-   * "In undo and finally, the approval names the runner but does not bind its settings", and "after
-   * a reset, the earlier settings are not known".
-   */
-  boolean mayMeetOtherSettings(Effect earlier) {
-    return scene.plan.isCleanup(earlier.step()) || isOutOfSight(earlier);
-  }
-
-  /**
-   * After such a change of settings, a probe looks at the wrong site. The journal knows the right
-   * one only from an approval.
+   * After a change of settings, a probe looks at the wrong site. If the run was set back, only the
+   * journal knows the right one, and a safe change is repeated without a probe.
    */
   boolean isOutOfSight(Effect effect) {
     return effect.request.site() > 0
         && (!hasJournal()
             || scene.failover.last().isPresent()
-            || scene.plan.isCleanup(effect.step())
-            || scene.plan.written(effect.step()).gated().isEmpty()
             || effect.request.action().equals("plugin.safe"))
         && scene.occurred.contains(Fault.SETTINGS_CHANGE)
         && wasSetBackSince(effect.request.sent());

@@ -49,6 +49,8 @@ enum Fault implements Deviation {
   HOST_REBOOTS,
   /** The runner and the plug-in now point to another site. */
   SETTINGS_CHANGE,
+  /** Somebody edits the file that scripts call on one host. */
+  FILE_EDITED,
   APPROVER_LEAVES,
   /** Somebody else changes a fact that approvals rest on. */
   TARGET_DRIFTS,

@@ -25,6 +25,8 @@ record HoldAnswers(Scene scene, StepId step, HeldStep held) {
           Command.PASS_FREEZE,
           Command.SKIP_ITEM,
           Command.SKIP_ITEM,
+          Command.ACCEPT,
+          Command.ACCEPT,
           Command.RETRY_FAILED,
           Command.ABORT_AND_UNDO,
           Command.ABORT_AND_LEAVE);
@@ -37,6 +39,7 @@ record HoldAnswers(Scene scene, StepId step, HeldStep held) {
       case UNDO -> WayOn.UNDO;
       case CLOSE -> WayOn.CLOSE;
       case PASS_FREEZE -> WayOn.PASS;
+      case ACCEPT -> WayOn.ACCEPT;
       case SKIP_ITEM -> WayOn.SKIP_ITEM;
       case RETRY_FAILED -> WayOn.RETRY_FAILED;
       default -> WayOn.ABORT;
@@ -68,7 +71,7 @@ record HoldAnswers(Scene scene, StepId step, HeldStep held) {
     boolean happened = held.unknown() && effects().findAny().isPresent();
     List<Command> order =
         times <= 2 && !happened
-            ? List.of(Command.RETRY, Command.SKIP, Command.CONFIRM)
+            ? List.of(Command.ACCEPT, Command.RETRY, Command.SKIP, Command.CONFIRM)
             : List.of(Command.SKIP, Command.CONFIRM, Command.UNDO);
     return order.stream()
         .filter(it -> times < 12 && isPossible(it))

@@ -20,7 +20,13 @@ import java.util.function.Supplier;
 
 /** The places of scripts, which keep the contract of {@link ScriptPlace}. */
 final class Hosts {
+  /** The file that generated scripts call. */
+  static final String CALLED = "work.sh";
+
+  static final String UNEDITED = "version 0";
+
   private final Scene scene;
+  private final Map<String, Integer> edits = new TreeMap<>();
   private final Map<String, SortedMap<String, Script>> byAddress = new TreeMap<>();
 
   /** A reservation, which is unused while it has no state. */
@@ -54,6 +60,15 @@ final class Hosts {
 
   static String identity(int site) {
     return "deploy" + site;
+  }
+
+  /** The content of the file that scripts call. */
+  String calledFile(String host) {
+    return "version " + edits.getOrDefault(host, 0);
+  }
+
+  void editCalledFile(String host) {
+    edits.merge(host, 1, Integer::sum);
   }
 
   void reboot(String host) {
@@ -99,6 +114,12 @@ final class Hosts {
     @Override
     public PlaceDescription describe() {
       return new PlaceDescription(host + ":" + site, identity(site), Map.of());
+    }
+
+    @Override
+    public List<String> digests(List<String> paths, Optional<Reservation> reservation) {
+      connect();
+      return paths.stream().map(_ -> calledFile(host)).toList();
     }
 
     @Override

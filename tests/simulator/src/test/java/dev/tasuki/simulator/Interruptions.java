@@ -44,6 +44,7 @@ record Interruptions(Scene scene, String run, int degree) {
       }
       case HOST_REBOOTS -> scene.hosts.reboot(host);
       case SETTINGS_CHANGE -> scene.worker.changeSettings();
+      case FILE_EDITED -> scene.hosts.editCalledFile(host);
       case APPROVER_LEAVES -> {
         scene.worker.departed.add(Responders.APPROVERS.getFirst());
         scene.standing.ifPresent(it -> it.departs(Responders.APPROVERS.getFirst()));

@@ -295,7 +295,7 @@ final class RandomRunbooks {
   private void script(ObjectNode step, String host, String value) {
     ObjectNode with = step.put("action", "script.run").putObject("with");
     with.put("runner", "hosts").put("identity", "deploy").put("host", host);
-    with.put("script", "change ${VALUE}");
+    with.put("script", "change ${VALUE} " + Hosts.CALLED);
     with.putObject("env").put("VALUE", value);
     with.putObject("outputs").put("receipt", "string");
     if (chance(40)) {

@@ -302,7 +302,7 @@ final class Responders {
     boolean verified =
         scene.engine instanceof RealTemporal
             || !order.fields().isEmpty()
-            || order.wayOn() == WayOn.PASS;
+            || order.wayOn().isForApprovers();
     boolean accepted =
         scene.engine.update(
             order.workflowId(),

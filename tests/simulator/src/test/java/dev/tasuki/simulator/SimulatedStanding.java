@@ -14,6 +14,7 @@ import dev.tasuki.protocol.standing.StandingJudge;
 import dev.tasuki.protocol.standing.StandingRegistry;
 import dev.tasuki.protocol.standing.StandingSettings;
 import dev.tasuki.protocol.standing.StandingWatch;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.standing.GrantRecord;
@@ -98,7 +99,8 @@ final class SimulatedStanding implements StandingRegistry, StandingSettings {
             List.of(),
             mostObjects,
             1,
-            until);
+            until,
+            Optional.of(scene.worker.boundForStanding(hosts)));
     request(id, terms, Optional.empty());
     grant(id, 0);
     if (usedUp) {
@@ -293,6 +295,11 @@ final class SimulatedStanding implements StandingRegistry, StandingSettings {
   @Override
   public Optional<Person> grantor(Person signed, Instant at, StandingTerms terms) {
     return Optional.of(signed).filter(it -> !scene.worker.departed.contains(it.name()));
+  }
+
+  @Override
+  public Optional<String> valueOf(BoundPart part) {
+    return scene.worker.destinations().valueOf(part);
   }
 
   @Override

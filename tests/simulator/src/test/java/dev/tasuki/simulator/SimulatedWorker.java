@@ -23,8 +23,11 @@ import dev.tasuki.activities.trust.Trust;
 import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.RunReference;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptCode;
 import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ActivityNames;
@@ -35,6 +38,8 @@ import dev.tasuki.protocol.activity.SharedCall;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.protocol.binding.ConfiguredDestinations;
+import dev.tasuki.protocol.binding.Destinations;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.protocol.lock.LockRequest;
@@ -42,6 +47,9 @@ import dev.tasuki.protocol.notice.PageRequest;
 import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.protocol.standing.StandingClaim;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.binding.BoundPart;
+import dev.tasuki.runs.binding.FleetFiles;
 import dev.tasuki.runs.payload.PayloadMemory;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.values.json.Json;
@@ -67,6 +75,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The worker's real dispatch, trust, fence and script handlers, connected to the simulated world.
@@ -74,7 +83,7 @@ import java.util.stream.IntStream;
 final class SimulatedWorker {
   static final Duration APPROVAL_LASTS = Duration.ofMinutes(20);
 
-  private static final List<RunnerAccess> RUNNERS = List.of(runners(1), runners(2));
+  private static final List<TasukiConfiguration> SITES = List.of(runners(1), runners(2));
   private static final ScriptSecrets NO_SECRETS =
       new ScriptSecrets(
           Secrets.of(Map.of()),
@@ -106,6 +115,55 @@ final class SimulatedWorker {
 
   int site() {
     return site;
+  }
+
+  Destinations destinations() {
+    return destinations(site);
+  }
+
+  /** The plug-in has no jar, so its settings are not among those of the site. */
+  static Destinations destinations(int site) {
+    Destinations configured =
+        new ConfiguredDestinations(SITES.get(site - 1), _ -> Optional.empty());
+    return new Destinations() {
+      @Override
+      public List<BoundPart> namedBy(
+          ActionContract<?, ?> contract, Map<String, ?> input, Target target) {
+        return configured.namedBy(contract, input, target).stream()
+            .filter(it -> !it.name().equals("store"))
+            .toList();
+      }
+
+      @Override
+      public Optional<String> valueOf(BoundPart part) {
+        return part.kind().equals("plugin")
+            ? Optional.of("site " + site)
+            : configured.valueOf(part);
+      }
+    };
+  }
+
+  /** How a request shows the site of a script or of a plug-in's change. */
+  static String shown(String action, int site) {
+    return action.equals(RunScript.NAME)
+        ? "kind: ssh, user: deploy, port: " + site
+        : "site " + site;
+  }
+
+  /** What a survey finds at the first site, before any file is edited. */
+  List<BoundPart> boundForStanding(List<String> hosts) {
+    Stream<BoundPart> places =
+        Stream.of(
+                BoundPart.named("runner", "hosts/deploy", "prod"),
+                BoundPart.named("runner", "hosts/look", "prod"),
+                BoundPart.named("plugin", "plugin", "prod"))
+            .map(it -> it.withValue(destinations(1).valueOf(it).orElseThrow()));
+    Stream<BoundPart> files =
+        hosts.stream()
+            .map(host ->
+                new BoundPart(
+                    BoundPart.FILE, "hosts/deploy:" + Hosts.CALLED, "prod", host, Hosts.UNEDITED));
+    return FleetFiles.packed(Stream.concat(places, files).toList());
   }
 
   void changeSettings() {
@@ -256,7 +314,11 @@ final class SimulatedWorker {
     ScriptPlaces places = (_, input, _) -> scene.hosts.open(input.host().orElseThrow(), site);
     handlers.addAll(
         new ScriptServices(
-                RUNNERS.get(site - 1), places, NO_SECRETS, ScriptRecorder.NONE, ScriptFiles.NONE)
+                new RunnerAccess(SITES.get(site - 1)),
+                places,
+                NO_SECRETS,
+                ScriptRecorder.NONE,
+                ScriptFiles.NONE)
             .handlers(0));
     Trust trust =
         new Trust(
@@ -273,7 +335,7 @@ final class SimulatedWorker {
     Optional<StandingCheck> standing = scene.standing.map(SimulatedStanding::check);
     Optional<PayloadStore> store = Optional.of(new PayloadMemory());
     return new ActionActivity(
-        new HandlerList(handlers, Set.of()),
+        new HandlerList(handlers, Set.of()).goingTo(destinations()),
         List.of(
             EngineActivity.of(ActivityNames.GATE_POLICY, GateRequest.class, this::policy),
             EngineActivity.of(
@@ -316,7 +378,7 @@ final class SimulatedWorker {
         scene.standing.isPresent());
   }
 
-  private static RunnerAccess runners(int site) {
+  private static TasukiConfiguration runners(int site) {
     String yaml =
         """
         accounts:
@@ -342,10 +404,9 @@ final class SimulatedWorker {
       Path file = Files.writeString(Files.createTempFile("tasuki", ".yml"), yaml);
       var loaded = ConfigurationReader.read(file, new TreeMap<>());
       Files.delete(file);
-      return new RunnerAccess(
-          loaded
-              .configuration()
-              .orElseThrow(() -> new IllegalStateException(loaded.problems().toString())));
+      return loaded
+          .configuration()
+          .orElseThrow(() -> new IllegalStateException(loaded.problems().toString()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,5 +1,7 @@
 package dev.tasuki.simulator;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.Multimap;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.view.parts.HeldStep;
@@ -21,6 +23,7 @@ final class Statements {
   private static final Set<String> NOT_ABOUT_THE_CHANGE =
       Stream.of(
               RunbookError.FROZEN,
+              RunbookError.PLACE_CHANGED,
               RunbookError.LOCK_BUSY,
               RunbookError.QUESTION_CLOSED,
               RunbookError.EVIDENCE_LOST)
@@ -28,6 +31,10 @@ final class Statements {
           .collect(Collectors.toSet());
 
   final List<Approval> approvals = new ArrayList<>();
+
+  /** By run, what approvers read when they accepted another place or file. */
+  final Multimap<String, String> accepted = ArrayListMultimap.create();
+
   final Set<StepId> passed = new HashSet<>();
 
   /** The runs that were aborted without undo and {@code finally}. */
@@ -112,6 +119,7 @@ final class Statements {
         skipped.add(step.run());
       }
       case CONFIRM -> confirmed.add(step);
+      case ACCEPT -> accepted.put(step.run(), held.whyText().english());
       case PASS_FREEZE -> passed.add(step);
       case CLOSE -> closed.add(step.run());
       case UNDO, ABORT_AND_UNDO -> {

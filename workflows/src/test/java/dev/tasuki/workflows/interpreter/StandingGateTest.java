@@ -59,7 +59,8 @@ final class StandingGateTest {
             List.of(),
             1,
             1,
-            World.BEGIN.plus(Duration.ofDays(1)));
+            World.BEGIN.plus(Duration.ofDays(1)),
+            Optional.empty());
     StandingRecord request =
         new StandingRecord("sa-1", terms, World.REQUESTER, "", World.BEGIN, Optional.empty());
     return world

@@ -26,6 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The clusters of a configuration: a client for each, and each identity, made when first asked for.
@@ -125,6 +126,15 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
           Text.of("cluster.read-only", cluster, cluster, cluster));
     }
     return connection.open();
+  }
+
+  /** The addresses at which the cluster's identities reach it; empty if it is not configured. */
+  public Optional<String> server(String cluster) {
+    return Stream.of(Identity.values())
+        .filter(identity -> connections.containsKey(new Place(cluster, identity)))
+        .map(identity -> of(cluster, identity).getConfiguration().getMasterUrl())
+        .distinct()
+        .reduce((one, other) -> one + ", " + other);
   }
 
   /** The way that reads of a cluster take, in words. */

@@ -64,6 +64,21 @@ record JobSupply(
   }
 
   @Override
+  public Map<String, String> inImage(List<String> paths) {
+    return new ImageFiles(template().getSpec()).among(paths);
+  }
+
+  @Override
+  public Optional<ContainerInstance> likeTheNext() {
+    return grant
+        .workload()
+        .flatMap(workload ->
+            new WorkloadSupply(
+                    namespace, workload, Optional.empty(), grant.container(), Optional.empty())
+                .likeTheNext());
+  }
+
+  @Override
   public Reservation reserve(String name, Function<ContainerInstance, Reservation> inside) {
     Job wanted = job(name);
     IdleJob job = new IdleJob(namespace, name);

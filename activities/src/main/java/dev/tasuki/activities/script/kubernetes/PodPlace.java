@@ -1,5 +1,6 @@
 package dev.tasuki.activities.script.kubernetes;
 
+import com.google.common.collect.Streams;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.Reservation;
@@ -14,10 +15,13 @@ import dev.tasuki.configuration.runner.RunnerGrant;
 import dev.tasuki.configuration.runner.RunnerWorkload;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -57,6 +61,20 @@ public final class PodPlace implements ScriptPlace {
   @Override
   public PlaceDescription describe() {
     return supply.describe();
+  }
+
+  @Override
+  public List<String> digests(List<String> paths, Optional<Reservation> reservation) {
+    Map<String, String> digests = new HashMap<>(supply.inImage(paths));
+    List<String> others = paths.stream().filter(path -> !digests.containsKey(path)).toList();
+    if (!others.isEmpty()) {
+      reservation
+          .map(it -> PodTicket.of(it).container())
+          .or(supply::likeTheNext)
+          .map(container -> inside(container).digests(others, reservation))
+          .ifPresent(read -> Streams.forEachPair(others.stream(), read.stream(), digests::put));
+    }
+    return paths.stream().map(path -> digests.getOrDefault(path, BoundPart.UNREAD)).toList();
   }
 
   @Override

@@ -38,6 +38,11 @@ record WorkloadSupply(
   }
 
   @Override
+  public Optional<ContainerInstance> likeTheNext() {
+    return candidates("").stream().findFirst();
+  }
+
+  @Override
   public Reservation reserve(String name, Function<ContainerInstance, Reservation> inside) {
     List<ContainerInstance> running = candidates(name);
     if (running.isEmpty()) {

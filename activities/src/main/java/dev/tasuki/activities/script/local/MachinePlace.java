@@ -61,6 +61,11 @@ final class MachinePlace implements ScriptPlace {
   }
 
   @Override
+  public List<String> digests(List<String> paths, Optional<Reservation> reservation) {
+    return shell.digests(paths, reservation);
+  }
+
+  @Override
   public Reservation reserve(String name, Duration timeLimit) {
     accountCheck.run();
     return shell.reserve(name, timeLimit);

@@ -128,6 +128,14 @@ public final class UserSshPlaces {
     }
 
     @Override
+    public List<String> digests(List<String> paths, Optional<Reservation> reservation) {
+      return reservation
+          .map(this::of)
+          .orElseGet(() -> at(present.get()))
+          .digests(paths, reservation);
+    }
+
+    @Override
     public Reservation reserve(String script, Duration timeLimit) {
       SshHop hop = allowed();
       Reservation reservation = at(hop).reserve(script, timeLimit);

@@ -19,12 +19,14 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Handles {@code script.read} and {@code script.run}. A script is stopped only when its run asks
@@ -82,6 +84,13 @@ public final class ScriptHandler<I extends Record & ScriptInput>
           .ifPresent(why -> effects.add(Text.of("execution.would-fail", why)));
       return Look.of(facts, effects, Fidelity.NONE);
     }
+  }
+
+  @Override
+  public List<BoundPart> calledFiles(Supplier<I> decoded, Attempt attempt) {
+    I input = decoded.get();
+    return new CalledFileDigests(input, attempt)
+        .forApproval(() -> new ScriptSession(services, input, attempt));
   }
 
   @Override

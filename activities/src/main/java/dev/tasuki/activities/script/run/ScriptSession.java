@@ -137,6 +137,7 @@ final class ScriptSession implements AutoCloseable {
       throw new RunbookException(
           RunbookError.TARGET_CONFLICT, Text.of("execution.runner-reloaded", input.runner()));
     }
+    new CalledFileDigests(input, attempt).check(place, handle.reservation());
     StepSecrets secrets = secrets();
     Stream.of(Map.of("script", text), input.env(), secrets.values()).forEach(this::checkEncodable);
     Map<String, CarriedFile> files = files();

@@ -77,6 +77,16 @@ public final class ShellPlace implements ScriptPlace {
   }
 
   @Override
+  public List<String> digests(List<String> paths, Optional<Reservation> reservation) {
+    List<String> sums = ask(requests.sumCalled(paths), Duration.ZERO).values("sum");
+    if (sums.size() != paths.size()
+        || !sums.stream().allMatch(it -> it.matches("missing|sha256:[0-9a-f]{64}"))) {
+      throw ShellAnswer.garbled();
+    }
+    return sums;
+  }
+
+  @Override
   public Reservation reserve(String name, Duration timeLimit) {
     return reservations(ask(requests.reserve(name), Duration.ZERO)).stream()
         .filter(reservation -> reservation.name().equals(name))
@@ -175,7 +185,11 @@ public final class ShellPlace implements ScriptPlace {
   private void checkAccepted(ShellAnswer answer) {
     Optional<String> refusal = answer.value("refused");
     if (refusal.isPresent()) {
-      throw new RunbookException(RunbookError.TARGET_INVALID, refusal(refusal.get()));
+      throw new RunbookException(
+          refusal.get().startsWith("called ")
+              ? RunbookError.FILE_UNPINNED
+              : RunbookError.TARGET_INVALID,
+          refusal(refusal.get()));
     }
   }
 
@@ -184,6 +198,8 @@ public final class ShellPlace implements ScriptPlace {
     return switch (words.getFirst()) {
       case "tool" -> Text.of("shell.tool-missing", detail(words.getLast()));
       case "interpreter" -> Text.of("shell.interpreter-missing", detail(words.getLast()));
+      case "called" ->
+          Text.of("bound.unreadable", detail(words.getLast()), ShellRequests.MOST_CALLED);
       case "file-unwritten" -> Text.of("shell.file.unwritten", detail(words.getLast()));
       case "file-differs" -> Text.of("shell.file.differs", detail(words.getLast()));
       case "file-missing" -> Text.of("shell.file.missing", detail(words.getLast()));

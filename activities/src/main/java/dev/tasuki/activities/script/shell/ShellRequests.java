@@ -13,6 +13,7 @@ import dev.tasuki.values.type.FileReference;
 import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,6 +29,9 @@ final class ShellRequests {
 
   /** Linux starts no program with a longer {@code NAME=value}. */
   private static final int LONGEST_VARIABLE = 128 * 1024 - 1;
+
+  /** The most files that one pattern or folder may stand for. */
+  static final int MOST_CALLED = 1000;
 
   private static final String PROCESSES = functions("processes.sh");
   private static final String FOLDERS = functions("folders.sh");
@@ -55,6 +59,14 @@ final class ShellRequests {
 
   byte[] check(String interpreter) {
     return request("check", new ShellProgram().set("_interpreter", interpreter));
+  }
+
+  byte[] sumCalled(List<String> paths) {
+    String words =
+        paths.stream()
+            .map(path -> quote(withoutNul("path", path)))
+            .collect(Collectors.joining(" "));
+    return request("sum_called " + words, new ShellProgram(FILES).set("_most", MOST_CALLED));
   }
 
   byte[] list(String prefix) {

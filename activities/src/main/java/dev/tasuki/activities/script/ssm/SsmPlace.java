@@ -18,6 +18,7 @@ import dev.tasuki.configuration.runner.SsmRunner;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Runs scripts on an EC2 instance. A command only carries a request of {@link ShellPlace}, so it
@@ -50,6 +51,11 @@ public final class SsmPlace implements ScriptPlace {
   public PlaceDescription describe() {
     checkMayRun();
     return new PlaceDescription(instance, identity.principal(), Map.of());
+  }
+
+  @Override
+  public List<String> digests(List<String> paths, Optional<Reservation> reservation) {
+    return place(Use.SUPERVISE).digests(paths, reservation);
   }
 
   @Override

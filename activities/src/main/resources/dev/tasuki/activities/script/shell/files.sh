@@ -50,3 +50,45 @@ send_piece() {
   echo 'piece 0'
   dd if="$_file" bs="$_piece" skip="$_number" count=1 2>/dev/null | base64
 }
+
+# Lists the digests of a file, or of the visible files below a folder.
+list_sums() {
+  if [ -d "$1" ]; then
+    [ -r "$1" ] && [ -x "$1" ] || return 1
+    for _entry in "$1"/*; do list_sums "$_entry" || return 1; done
+  elif [ -e "$1" ]; then
+    _count=$((_count + 1))
+    [ "$_count" -le "$_most" ] && [ -f "$1" ] && [ -r "$1" ] && read_sum "$1" || return 1
+    printf '%s %s\n' "$_sum" "$1"
+  else
+    # A file is missing only if its nearest folder can be entered. sudo may see more.
+    case $1 in /*) _above=$1 ;; *) _above=./$1 ;; esac
+    until [ -e "$_above/" ]; do
+      [ "$_above" != "${_above%/*}" ] || return 1
+      _above=${_above%/*}
+    done
+    [ -x "$_above/" ]
+  fi
+}
+
+# Prints a digest for each path, which may be a pattern. It runs and writes nothing.
+sum_called() {
+  [ -x . ] || cd "${HOME:-/}" 2>/dev/null || cd / || return 1
+  command -v sha256sum >/dev/null || command -v shasum >/dev/null || refuse tool sha256sum
+  LC_ALL=C IFS=''
+  for _called; do
+    _path=$_called _count=0
+    case $_path in '~' | '~'/*) _path=$HOME${_path#?} ;; esac
+    # shellcheck disable=SC2086 # Without IFS, the word is only matched as a pattern.
+    if [ -e "$_path" ]; then set -- "$_path"; else set -- $_path; fi
+    _sums=$(for _match; do list_sums "$_match" || exit; done) || refuse called "$_called"
+    if [ -z "$_sums" ]; then
+      echo 'sum missing'
+    elif [ -f "$_path" ]; then
+      echo "sum sha256:${_sums%% *}"
+    else
+      _sum=$(printf %s "$_sums" | { sha256sum 2>/dev/null || shasum -a 256; }) || return 1
+      echo "sum sha256:${_sum%% *}"
+    fi
+  done
+}

@@ -6,6 +6,7 @@ import dev.tasuki.configuration.runner.JobRunner;
 import dev.tasuki.configuration.runner.RunnerIdentity;
 import dev.tasuki.configuration.runner.RunnerWorkload;
 import dev.tasuki.values.json.Json;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
@@ -62,6 +63,27 @@ class IdlePodTest {
         new KubernetesSerialization().unmarshal(yaml, PodTemplateSpec.class),
         "app",
         source.keep());
+  }
+
+  @Test
+  void onlyAnImageWithADigestCoversFilesAndNoneThatAVolumeMayHold() {
+    List<String> paths =
+        List.of(
+            "/app/x.sh",
+            "/settings-old/x.sh",
+            "/settings/x.sh",
+            "/app/../settings/x.sh",
+            "/set*/x.sh",
+            "/",
+            "x.sh");
+    Container main = copy.getSpec().getContainers().getFirst();
+    main.setImage("shop@sha256:abc");
+    assertThat(new ImageFiles(copy.getSpec()).among(paths.subList(0, 5)))
+        .containsOnlyKeys("/app/x.sh", "/settings-old/x.sh")
+        .containsValue("image sha256:abc");
+    assertThat(new ImageFiles(copy.getSpec()).among(paths.subList(5, 7))).isEmpty();
+    main.setImage("shop:latest");
+    assertThat(new ImageFiles(copy.getSpec()).among(paths)).isEmpty();
   }
 
   @Test

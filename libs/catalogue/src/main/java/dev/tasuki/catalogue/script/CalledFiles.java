@@ -15,14 +15,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the files that a script runs by a path relative to the folder in which it starts. Their
- * content is part of neither the runbook nor an approval. This reads only the script's text, so it
- * catches an author's oversight, but not a call that is computed or disguised. A program that it
- * does not know is taken to run any script file that it is given.
+ * Finds the files that a script runs, apart from installed programs, so that an approval can bind
+ * their content. This reads only the script's text, so it misses a call that is disguised or made
+ * by another file. A program that it does not know is taken to run any script file that it is
+ * given.
  */
 public final class CalledFiles {
   private static final int DEEPEST = 20;
-  private static final int LONGEST_PATH = 200;
+  private static final int LONGEST_PATH = 400;
+  private static final String TOO_LONG = "$…";
   private static final Pattern KEYWORD =
       Pattern.compile(
           "if|then|elif|else|while|until|do|[!{]|export|local|declare|readonly|function|\\w*\\(\\)\\{?");
@@ -39,7 +40,17 @@ public final class CalledFiles {
           "^(\\$\\{(0|BASH_SOURCE\\S*)%/\\*}|(\\$\\(|`)[^/]*dirname [^/]*\\$\\{?(0|BASH_SOURCE)(/dev/null|[^/])*[)`])");
 
   /** Stands for the folder in which the script starts, so that every path is absolute. */
-  private static final String START = "/<start>";
+  static final String START = "/<start>";
+
+  private static final String HOME = "/<home>";
+
+  /** Paths that hold no stored content, and the files that Tasuki itself hands to the script. */
+  private static final Pattern NO_FILE = Pattern.compile("/(dev|proc)/.*|\\$\\{?TASUKI_.*");
+
+  private static final Pattern INSTALLED =
+      Pattern.compile("/(usr|snap|nix)/.*|[/$`].*/(s?bin|libexec)/[^/]*|/s?bin/[^/]*");
+  private static final Pattern DOWNLOADED =
+      Pattern.compile("(?:\\$\\(|`)(?:curl|wget) .*?(\\S+://[^\\s)`]+).*");
 
   private static final Pattern SCRIPT_FILE =
       Pattern.compile(".+\\.(" + SimpleCommands.SCRIPTS + ")");
@@ -71,7 +82,9 @@ public final class CalledFiles {
   private static final Pattern STRING = Pattern.compile("(['\"])(.*?)\\1");
 
   private final Set<String> found = new LinkedHashSet<>();
+  private final Set<String> unbindable = new LinkedHashSet<>();
   private final Set<String> written = new HashSet<>();
+  private final ReplacedFiles replaced = new ReplacedFiles();
   private final Set<String> evaluated = new HashSet<>();
   private final Map<String, String> variables = new HashMap<>();
 
@@ -83,12 +96,43 @@ public final class CalledFiles {
 
   private CalledFiles() {}
 
-  /** The files that the script, its probe and their interpreters call, in that order. */
-  public static List<String> of(ScriptCode code) {
+  /**
+   * Reads the script, its probe and their interpreters, in that order.
+   *
+   * @param env the values of the step's variables, as far as they are known
+   */
+  public static CalledFiles of(ScriptCode code, Map<String, String> env) {
     CalledFiles files = new CalledFiles();
+    files.variables.put("HOME", HOME);
+    code.givenFiles().forEach(name -> files.variables.put(name, "/dev/" + name));
+    files.variables.putAll(env);
     files.script(code.command(), code.script());
     code.probe().ifPresent(probe -> files.script(code.probeCommand(), probe));
-    return List.copyOf(files.found);
+    return files;
+  }
+
+  /**
+   * The paths that can be read beforehand. Each is relative, absolute or begins with {@code ~/}.
+   */
+  public List<String> paths() {
+    return found.stream().map(CalledFiles::shown).toList();
+  }
+
+  /** The files that the script replaces before it runs them, or whose path is computed. */
+  public List<String> unbindable() {
+    return unbindable.stream().map(CalledFiles::shown).toList();
+  }
+
+  /** Those of its {@link #paths} that an earlier script writes or replaces. */
+  public List<String> replacedBy(CalledFiles earlier) {
+    return found.stream()
+        .filter(path -> earlier.written.contains(path) || earlier.replaced.include(path))
+        .map(CalledFiles::shown)
+        .toList();
+  }
+
+  private static String shown(String path) {
+    return path.equals(START) ? "." : path.replace(START + "/", "").replace(HOME, "~");
   }
 
   private void script(List<String> interpreter, String text) {
@@ -135,6 +179,7 @@ public final class CalledFiles {
   /** Drops the keywords, assignments and wrappers such as sudo that stand before the program. */
   private List<String> fromProgram(List<String> words) {
     boolean wrapped = false;
+    boolean locks = false;
     String previous = "";
     for (int i = 0; i < words.size(); i++) {
       String word = words.get(i);
@@ -143,6 +188,9 @@ public final class CalledFiles {
         assign(assignment.group(1), assignment.group(2));
       } else if (WRAPPER.matcher(name(word)).matches() && !word.startsWith(".")) {
         wrapped = true;
+        locks = name(word).equals("flock");
+      } else if (locks && !word.matches("-.*|[\\d.]+")) {
+        locks = false;
       } else if (!KEYWORD.matcher(word).matches()
           && !namesFunction(words, i)
           && !(wrapped && belongsToWrapper(word, previous, words.subList(i + 1, words.size())))) {
@@ -158,7 +206,7 @@ public final class CalledFiles {
     variables.put(name, expanded);
     if (name.equals("PATH")) {
       Stream.of(expanded.split(":", -1))
-          .filter(entry -> !entry.contains("$"))
+          .filter(entry -> !entry.contains("$") && path(entry).startsWith(START))
           .forEach(entry -> add(entry + "/*"));
     }
   }
@@ -168,8 +216,8 @@ public final class CalledFiles {
   }
 
   private static boolean belongsToWrapper(String word, String previous, List<String> rest) {
-    return word.matches("-.*|[\\d.]+[smh]?|run|.*\\.lock")
-        || previous.matches("-[ugIsavCd]|--user|flock|timeout")
+    return word.matches("-.*|[\\d.]+[smh]?|run")
+        || previous.matches("-[ugIsavCd]|--user|timeout")
         || (previous.equals("exec") && !word.contains("/") && rest.indexOf("--") == 0);
   }
 
@@ -182,7 +230,7 @@ public final class CalledFiles {
     List<String> arguments = words.subList(1, words.size());
     if (words.getFirst().startsWith("$") && program.matches("[^$`]* .*")) {
       code(program);
-    } else if (program.contains("/")) {
+    } else if (program.contains("/") && !program.matches("(?s).*[)`]") && !isInstalled(program)) {
       add(program);
     }
     Optional<CodeArguments> known = CodeArguments.of(name);
@@ -192,7 +240,7 @@ public final class CalledFiles {
     if (name.equals("popd") || words.equals(List.of("cd", "-"))) {
       folder = formerFolder;
     } else if (name.matches("cd|pushd")) {
-      String next = arguments.isEmpty() ? "~" : path(arguments.getLast());
+      String next = arguments.isEmpty() ? HOME : path(arguments.getLast());
       formerFolder = folder;
       folder = next;
     } else if (name.equals("for") && arguments.size() > 2) {
@@ -223,12 +271,28 @@ public final class CalledFiles {
       arguments.stream().filter(it -> it.contains("(")).forEach(this::foreign);
       foreign(command.hereDocument.toString());
     } else if (!LOOKS_ONLY.matcher(name).matches() || passesOn(name, command)) {
-      arguments.stream()
-          .filter(it -> !it.matches("(?s).*[(`].*"))
-          .flatMap(it -> Stream.of(expanded(it).split("[\\s=]+", -1)))
-          .filter(SCRIPT_FILE.asMatchPredicate())
-          .forEach(this::add);
+      guess(name, arguments);
     }
+    replaced.note(name, arguments, command.outputs, this::path);
+  }
+
+  private static boolean isInstalled(String program) {
+    return INSTALLED.matcher(program).matches()
+        && !program.startsWith(START)
+        && !program.startsWith(HOME)
+        && !SCRIPT_FILE.matcher(program).matches();
+  }
+
+  /** A file that is copied from beside the script will be run somewhere. Other copies are data. */
+  private void guess(String program, List<String> arguments) {
+    boolean copies = program.matches(ReplacedFiles.COPIES);
+    arguments.stream()
+        .limit(Math.max(0, arguments.size() - (copies ? 1 : 0)))
+        .filter(it -> !it.matches("(?s).*[(`].*") && !program.matches("curl|wget"))
+        .flatMap(it -> Stream.of(expanded(it).split("[\\s=]+", -1)))
+        .filter(SCRIPT_FILE.asMatchPredicate())
+        .filter(it -> path(it).startsWith(copies ? START : "/") && !isComputed(path(it)))
+        .forEach(this::add);
   }
 
   /** Whether it copies its files into another file, or into a substitution. */
@@ -254,33 +318,52 @@ public final class CalledFiles {
     if (printed.matches()) {
       add(printed.group(1));
     }
+    Matcher downloaded = DOWNLOADED.matcher(code);
+    if (downloaded.matches()) {
+      add(downloaded.group(1));
+    }
   }
 
   private void add(String word) {
     String path = path(word);
-    if (path.startsWith(START + "/") && !written.contains(path)) {
-      found.add(path.substring(START.length() + 1));
+    if (NO_FILE.matcher(path).matches()) {
+      return;
+    }
+    boolean own = written.contains(path);
+    if ((path.matches("[/$`].*") && replaced.include(path)) || (!own && isComputed(path))) {
+      unbindable.add(path);
+    } else if (!own && path.startsWith("/")) {
+      found.add(path);
     }
   }
 
+  private static boolean isComputed(String path) {
+    return path.matches("(?s)~.*|.*([$`]|://|\\{.*,.*}).*");
+  }
+
   private String path(String word) {
-    String path = expanded(word);
+    String path = expanded(word).replaceFirst("^~(?=/|$)", HOME);
+    if (path.contains("://")) {
+      return path;
+    }
     return expanded(RELATIVE.matcher(path).matches() ? folder + "/" + path : path)
         .replaceAll("/(\\.?/)+", "/")
         .replaceFirst("(?<=.)/\\.?$", "");
   }
 
-  /** Fills in the variables that the script has set. Empty if the word is too long for a path. */
+  /**
+   * Fills in the variables that are known. A word that is too long for a path counts as computed.
+   */
   private String expanded(String word) {
     if (word.length() > LONGEST_PATH) {
-      return "";
+      return TOO_LONG;
     }
     String placed =
         WORKING_FOLDER
             .matcher(OWN_FOLDER.matcher(word).replaceFirst(START))
             .replaceFirst(Matcher.quoteReplacement(folder));
     String filled = VARIABLE.matcher(placed).replaceAll(it -> Matcher.quoteReplacement(value(it)));
-    return filled.length() > LONGEST_PATH ? "" : filled;
+    return filled.length() > LONGEST_PATH ? TOO_LONG : filled;
   }
 
   private String value(MatchResult variable) {

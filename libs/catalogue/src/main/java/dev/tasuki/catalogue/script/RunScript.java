@@ -28,6 +28,9 @@ public final class RunScript {
   /** The input that gives a script files. */
   public static final String FILES = "files";
 
+  /** The input that waives the binding of the files that a script calls. */
+  public static final String UNBOUND = "unbound";
+
   /** Approval fact: where the script runs. */
   public static final String PLACE = "place";
 
@@ -144,7 +147,14 @@ public final class RunScript {
               example = "test -e /srv/app/migrated")
           @Constant
           @Bounds(max = "" + LONGEST)
-          Optional<String> probe)
+          Optional<String> probe,
+      @Describe(
+              value =
+                  "Why the approval cannot bind the files that the script calls, as after `git pull`. Approvers see it.",
+              example = "The branch is reviewed.")
+          @Constant
+          @Bounds(min = "1", max = "300")
+          Optional<String> unbound)
       implements ScriptInput {
     public Input {
       env = Collections.unmodifiableSortedMap(new TreeMap<>(env));

@@ -31,6 +31,14 @@ public record ScriptCode(
     return Stream.concat(env.stream(), files.stream().map("file:"::concat)).toList();
   }
 
+  /** The names under {@code files}. */
+  List<String> givenFiles() {
+    return variables.stream()
+        .filter(it -> it.startsWith("file:"))
+        .map(it -> it.substring("file:".length()))
+        .toList();
+  }
+
   /** Operators list this digest in {@code tasuki.yml}, so its formula must never change. */
   public String digest() {
     return Json.digest(

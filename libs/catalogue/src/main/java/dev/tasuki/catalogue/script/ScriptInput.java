@@ -41,6 +41,8 @@ public sealed interface ScriptInput permits ReadScript.Input, RunScript.Input {
 
   Optional<String> probe();
 
+  Optional<String> unbound();
+
   default ScriptCode code() {
     return new ScriptCode(
         script(),

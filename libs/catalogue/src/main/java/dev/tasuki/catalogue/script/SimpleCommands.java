@@ -95,9 +95,10 @@ final class SimpleCommands {
       readHereDocuments();
     } else if (separator == '|' && !command.words.isEmpty()) {
       boolean prints = command.words.getFirst().matches("cat|envsubst");
+      boolean downloads = command.words.getFirst().matches("curl|wget");
       command.words.stream()
           .skip(1)
-          .filter(word -> prints || isCode(word))
+          .filter(word -> prints || isCode(word) || (downloads && word.contains("://")))
           .forEach(following.inputs::add);
       command.inputs.stream().filter(file -> prints || isCode(file)).forEach(following.inputs::add);
     }

@@ -6,18 +6,31 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class CalledFilesTest {
   private static List<String> called(String script) {
-    return CalledFiles.of(
-        new ScriptCode(script, Optional.empty(), Optional.empty(), List.of(), List.of()));
+    CalledFiles called = read(script);
+    return Stream.concat(called.paths().stream(), called.unbindable().stream().map("!"::concat))
+        .toList();
   }
 
-  /** Each line is a script, an arrow, and the files that it calls. */
+  private static CalledFiles read(String script) {
+    return CalledFiles.of(
+        new ScriptCode(
+            script, Optional.empty(), Optional.empty(), List.of("DIR", "file:SQL"), List.of()),
+        Map.of("DIR", "/srv/given"));
+  }
+
+  /**
+   * Each line is a script, an arrow, and the files that it calls. "!" marks those that cannot be
+   * bound.
+   */
   static List<String> cases() throws IOException {
     return Files.readAllLines(Path.of("src/test/resources/script/called-files.txt"));
   }
@@ -34,7 +47,7 @@ final class CalledFilesTest {
     ScriptCode code =
         new ScriptCode(
             "true", Optional.of("sh wrap.sh"), Optional.of("./paid.sh"), List.of(), List.of());
-    assertThat(CalledFiles.of(code)).containsExactly("wrap.sh", "paid.sh");
+    assertThat(CalledFiles.of(code, Map.of()).paths()).containsExactly("wrap.sh", "paid.sh");
   }
 
   @Test

@@ -41,6 +41,7 @@ public enum CommandGap {
               UserCommand.DONE,
               UserCommand.UNDO,
               UserCommand.PASS,
+              UserCommand.ACCEPT,
               UserCommand.CLOSE,
               UserCommand.SKIP_ITEM,
               UserCommand.RETRY_FAILED,

@@ -30,6 +30,7 @@ public enum UserCommand {
   DONE("done", Reason.REQUIRED),
   UNDO("undo", Reason.REQUIRED),
   PASS("pass", Reason.REQUIRED),
+  ACCEPT("accept", Reason.REQUIRED),
   CLOSE("close", Reason.REQUIRED),
   SKIP_ITEM("skip-item", Reason.REQUIRED),
   RETRY_FAILED("retry-failed"),
@@ -104,6 +105,7 @@ public enum UserCommand {
       case DONE -> DONE;
       case UNDO -> UNDO;
       case PASS -> PASS;
+      case ACCEPT -> ACCEPT;
       case CLOSE -> CLOSE;
       case SKIP_ITEM -> SKIP_ITEM;
       case RETRY_FAILED -> RETRY_FAILED;

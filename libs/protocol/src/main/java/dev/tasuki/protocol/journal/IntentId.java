@@ -5,6 +5,8 @@ import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.runs.binding.Binding;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -20,14 +22,16 @@ import java.util.stream.Stream;
  * @param parent of the workflow id up to its last colon, which the children of one run share
  * @param run stays the same if a parent that was set back starts its child again
  * @param request of the inputs, of the approved place or plug-in, and of the run id that tokens are
- *     derived from
+ *     derived from; followed by a digest of where the attempt went, if that is known
  * @param time as in {@link SentAttempts}
  */
 public record IntentId(String parent, String run, String step, String request, long time) {
   private static final String NOT_DONE = "-not-done";
   private static final int DIGITS = 12;
 
-  /** Absent for the call of an earlier release. */
+  /**
+   * Absent for the call of an earlier release. The call's binding must be what the worker found.
+   */
   public static Optional<IntentId> of(ActionCall call) {
     return call.sent()
         .map(sent ->
@@ -37,7 +41,22 @@ public record IntentId(String parent, String run, String step, String request, l
                 call.step(),
                 call.input(),
                 call.approvedFacts(),
-                sent.latest()));
+                sent.latest()))
+        .map(id ->
+            call.binding()
+                .map(Binding::parts)
+                .filter(parts -> !parts.isEmpty())
+                .map(id::reaching)
+                .orElse(id));
+  }
+
+  private IntentId reaching(List<BoundPart> parts) {
+    return new IntentId(parent, run, step, request + digest(Json.write(parts)), time);
+  }
+
+  /** Whether both asked the same of the same place, as far as each says where it went. */
+  public boolean asksTheSame(IntentId other) {
+    return request.startsWith(other.request) || other.request.startsWith(request);
   }
 
   public static IntentId of(

@@ -5,11 +5,14 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.keys.HistorySettings;
 import dev.tasuki.configuration.plugin.OwnActions;
 import dev.tasuki.configuration.policy.StandingRule;
+import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.protocol.binding.ConfiguredDestinations;
 import dev.tasuki.protocol.policy.CurrentApprovers;
 import dev.tasuki.protocol.policy.GatePolicies;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.standing.StandingTerms;
 import java.time.Instant;
@@ -62,6 +65,10 @@ public record ConfiguredStanding(TasukiConfiguration configuration) implements S
     if (name.startsWith("runner ")) {
       return Optional.ofNullable(configuration.runners().get(own)).map(RunnerBinding::of);
     }
+    if (name.startsWith("access ")) {
+      return Optional.ofNullable(configuration.clusters().get(own))
+          .map(it -> access(it.change().orElse(it.access())));
+    }
     if (name.startsWith("action ")) {
       OwnActions actions = configuration.ownActions();
       return actions.all().stream()
@@ -78,5 +85,21 @@ public record ConfiguredStanding(TasukiConfiguration configuration) implements S
     return new TargetLookup(configuration)
         .find(own)
         .map(it -> String.join(", ", it.kind(), it.account(), it.region(), it.environment()));
+  }
+
+  private static String access(ClusterAccess access) {
+    return access
+        .endpoint()
+        .orElseGet(() ->
+            switch (access.login()) {
+              case ClusterAccess.Login.Kubeconfig it -> "context " + it.context().orElse("-");
+              case ClusterAccess.Login.InCluster _ -> "in-cluster";
+              case ClusterAccess.Login.Eks it -> "EKS " + it.cluster() + ", " + it.region();
+            });
+  }
+
+  @Override
+  public Optional<String> valueOf(BoundPart part) {
+    return new ConfiguredDestinations(configuration, _ -> Optional.empty()).valueOf(part);
   }
 }

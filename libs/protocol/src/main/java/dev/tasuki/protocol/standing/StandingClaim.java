@@ -2,6 +2,7 @@ package dev.tasuki.protocol.standing;
 
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.standing.BoundedChange;
 import dev.tasuki.runs.standing.StandingProof;
 import dev.tasuki.values.message.Text;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param attended whether a step was held or a form was given out, which no standing approval
  *     covers
  * @param doubt why the run's diagnoses confirm no cause, which rules one out too
+ * @param bound what the gate's request binds
  */
 public record StandingClaim(
     RunReference run,
@@ -22,7 +24,8 @@ public record StandingClaim(
     String request,
     List<BoundedChange> changes,
     boolean attended,
-    Optional<Text> doubt) {
+    Optional<Text> doubt,
+    List<BoundPart> bound) {
   /**
    * The worker's answer.
    *

@@ -6,6 +6,10 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.policy.Quorum;
+import dev.tasuki.runs.binding.Binding;
+import dev.tasuki.runs.binding.BoundPart;
+import dev.tasuki.runs.binding.FleetFiles;
+import dev.tasuki.runs.binding.Rebinding;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
@@ -63,6 +67,7 @@ public record StandingJudge(StandingSettings settings, Verifier verifier) {
     }
     try {
       checkAllowed(verifier.verify(approval.request()));
+      checkPlaces(approval.bound().orElse(List.of()));
       return byQuorum(approval);
     } catch (RunbookException e) {
       return new Status(State.OUTDATED, e.text());
@@ -154,6 +159,35 @@ public record StandingJudge(StandingSettings settings, Verifier verifier) {
             throw notAllowed(Text.of("standing.rebound", name));
           }
         });
+  }
+
+  private void checkPlaces(List<BoundPart> bound) {
+    List<Rebinding> differences =
+        new Binding(bound, false, List.of()).differences(bound, settings::valueOf);
+    if (!differences.isEmpty()) {
+      throw notAllowed(Text.of("standing.moved", Rebinding.inWords(differences)));
+    }
+  }
+
+  /**
+   * How a gate's places and files differ from those that were granted. The run itself asks before
+   * it uses a file that its gate could not read.
+   */
+  public List<Rebinding> differences(StandingApproval approval, List<BoundPart> ofGate) {
+    return approval.bound().stream()
+        .flatMap(granted ->
+            ofGate.stream()
+                .filter(found -> !found.unread())
+                .flatMap(found ->
+                    FleetFiles.forComparisonWith(found, granted)
+                        .differences(
+                            List.of(found),
+                            part ->
+                                part.namesTheSame(found)
+                                    ? Optional.of(found.value())
+                                    : settings.valueOf(part))
+                        .stream()))
+        .toList();
   }
 
   /** Who may pass each kind of gate. Neither break-glass nor an escalation counts for a grant. */

@@ -2,6 +2,7 @@ package dev.tasuki.protocol.standing;
 
 import dev.tasuki.configuration.policy.StandingRule;
 import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.standing.StandingTerms;
 import java.time.Instant;
@@ -24,4 +25,10 @@ public interface StandingSettings {
 
   /** Describes what a name of {@link StandingTerms#bindings} stands for; empty if it is gone. */
   Optional<String> binding(String name);
+
+  /**
+   * What a part of {@link StandingTerms#bound} stands for; empty if it is gone, or only a worker
+   * can know.
+   */
+  Optional<String> valueOf(BoundPart part);
 }

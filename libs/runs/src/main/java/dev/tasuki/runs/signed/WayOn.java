@@ -22,6 +22,8 @@ public enum WayOn {
   ABORT,
   /** Runs the step despite a freeze. Only an approver of the freeze may order it. */
   PASS,
+  /** Lets cleanups go to the other place, or call the other file, that the hold names. */
+  ACCEPT,
   /** Ends a held run that is no longer needed: nothing is undone, and {@code finally} runs. */
   CLOSE,
   /** Skips the step and the remaining steps of its loop item. */
@@ -40,6 +42,7 @@ public enum WayOn {
       case UNDO -> "undo";
       case ABORT -> "abort";
       case PASS -> "pass";
+      case ACCEPT -> "accept";
       case CLOSE -> "close";
       case SKIP_ITEM -> "skip-item";
       case RETRY_FAILED -> "retry-failed";
@@ -48,6 +51,11 @@ public enum WayOn {
 
   public static Optional<WayOn> ofWord(String word) {
     return Stream.of(values()).filter(way -> way.word().equals(word)).findFirst();
+  }
+
+  /** Whether the run takes it from approvers, and not from responders. */
+  public boolean isForApprovers() {
+    return this == PASS || this == ACCEPT;
   }
 
   /** Whether it is a retry, which needs no reason. */

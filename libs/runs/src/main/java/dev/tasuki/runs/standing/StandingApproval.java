@@ -2,6 +2,7 @@ package dev.tasuki.runs.standing;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param suspension why the grants of the previous revision no longer count
  * @param revocation says who has revoked it and why, or which renewal has replaced it
  * @param uses those that are open or still count, and the last ten
+ * @param adopted what terms of release 0.6.0 were found to bind at the upgrade
  */
 public record StandingApproval(
     Signed<StandingRecord> request,
@@ -25,7 +27,8 @@ public record StandingApproval(
     List<Signed<GrantRecord>> grants,
     Optional<Text> suspension,
     Optional<Text> revocation,
-    List<StandingUse> uses) {
+    List<StandingUse> uses,
+    Optional<List<BoundPart>> adopted) {
   private static final int KEPT_USES = 10;
 
   public StandingApproval {
@@ -35,7 +38,7 @@ public record StandingApproval(
 
   static StandingApproval of(Signed<StandingRecord> request) {
     return new StandingApproval(
-        request, 1, List.of(), Optional.empty(), Optional.empty(), List.of());
+        request, 1, List.of(), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
   }
 
   public String id() {
@@ -56,6 +59,14 @@ public record StandingApproval(
 
   public boolean wasReplaced() {
     return revocation.flatMap(why -> why.argumentOf("standing.replaced", 0)).isPresent();
+  }
+
+  /**
+   * Where its changes may go, and which files its scripts may call; absent until an upgrade has
+   * ended.
+   */
+  public Optional<List<BoundPart>> bound() {
+    return terms().bound().or(() -> adopted);
   }
 
   public int timesUsed() {
@@ -79,6 +90,11 @@ public record StandingApproval(
                   it.decision().body().reason()));
       case StandingEvent.RevocationFound _ -> revoked(Text.of("standing.revoked-in-journal"));
       case StandingEvent.Replaced it -> revoked(Text.of("standing.replaced", it.renewal()));
+      case StandingEvent.Adopted it ->
+          bound().isPresent()
+              ? this
+              : new StandingApproval(
+                  request, revision, grants, suspension, revocation, uses, Optional.of(it.bound()));
       case StandingEvent.Used it -> used(it, now);
       case StandingEvent.Ended it ->
           useBy(it.run())
@@ -88,7 +104,13 @@ public record StandingApproval(
       case StandingEvent.Suspended it ->
           it.revision() == revision && whyOver(now).isEmpty()
               ? new StandingApproval(
-                  request, revision + 1, List.of(), Optional.of(it.why()), revocation, uses)
+                  request,
+                  revision + 1,
+                  List.of(),
+                  Optional.of(it.why()),
+                  revocation,
+                  uses,
+                  adopted)
               : this;
     };
   }
@@ -98,7 +120,8 @@ public record StandingApproval(
         revocation.filter(it -> !it.equals(Text.of("standing.revoked-in-journal"))).isPresent();
     return known
         ? this
-        : new StandingApproval(request, revision, grants, suspension, Optional.of(why), uses);
+        : new StandingApproval(
+            request, revision, grants, suspension, Optional.of(why), uses, adopted);
   }
 
   /** A member's later grant replaces the earlier one, whose groups may be out of date. */
@@ -111,7 +134,7 @@ public record StandingApproval(
     List<Signed<GrantRecord>> all = new ArrayList<>(grants);
     all.removeIf(it -> it.body().person().name().equals(grant.person().name()));
     all.add(signed);
-    return new StandingApproval(request, revision, all, suspension, revocation, uses);
+    return new StandingApproval(request, revision, all, suspension, revocation, uses, adopted);
   }
 
   private StandingApproval used(StandingEvent.Used used, Instant now) {
@@ -167,7 +190,7 @@ public record StandingApproval(
             || !(it.open() || counts(it, now) || it.number() > timesUsed() - KEPT_USES));
     all.add(use);
     all.sort(Comparator.comparingInt(StandingUse::number));
-    return new StandingApproval(request, revision, grants, suspension, revocation, all);
+    return new StandingApproval(request, revision, grants, suspension, revocation, all, adopted);
   }
 
   private void checkNotOver(Instant now) {

@@ -2,6 +2,7 @@ package dev.tasuki.runs.standing;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -15,7 +16,8 @@ import java.util.List;
   @JsonSubTypes.Type(value = StandingEvent.Ended.class, name = "ended"),
   @JsonSubTypes.Type(value = StandingEvent.Suspended.class, name = "suspended"),
   @JsonSubTypes.Type(value = StandingEvent.RevocationFound.class, name = "revocation-found"),
-  @JsonSubTypes.Type(value = StandingEvent.Replaced.class, name = "replaced")
+  @JsonSubTypes.Type(value = StandingEvent.Replaced.class, name = "replaced"),
+  @JsonSubTypes.Type(value = StandingEvent.Adopted.class, name = "adopted")
 })
 public sealed interface StandingEvent {
   /** The id of the standing approval. */
@@ -55,6 +57,9 @@ public sealed interface StandingEvent {
 
   /** The journal has a revocation, which may never reach the registry. */
   record RevocationFound(String id) implements StandingEvent {}
+
+  /** Terms that bind no places and files are narrowed to these, once. */
+  record Adopted(String id, List<BoundPart> bound) implements StandingEvent {}
 
   /** Its renewal was granted, which ends it for good. */
   record Replaced(String id, String renewal) implements StandingEvent {}

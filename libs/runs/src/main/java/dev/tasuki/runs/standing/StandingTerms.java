@@ -2,6 +2,7 @@ package dev.tasuki.runs.standing;
 
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.values.message.Text;
@@ -27,6 +28,8 @@ import java.util.stream.Stream;
  * @param losses the words of each {@link Loss} that is accepted
  * @param mostObjects how many objects one run, with its children, may change
  * @param usesPerDay how many runs may use it within any 24 hours
+ * @param bound where its changes go, and the files that its scripts call; absent if release 0.6.0
+ *     has stored it
  */
 public record StandingTerms(
     String runbook,
@@ -42,7 +45,8 @@ public record StandingTerms(
     List<String> losses,
     int mostObjects,
     int usesPerDay,
-    Instant until) {
+    Instant until,
+    Optional<List<BoundPart>> bound) {
   public static final String BY_SCHEDULE = "schedule:";
   public static final String BY_ALERT = "alert:";
 
@@ -55,6 +59,26 @@ public record StandingTerms(
     bindings = Collections.unmodifiableSortedMap(new TreeMap<>(bindings));
     gates = List.copyOf(gates);
     losses = List.copyOf(losses);
+  }
+
+  /** The same terms, with what a worker has found. */
+  public StandingTerms binding(List<BoundPart> parts) {
+    return new StandingTerms(
+        runbook,
+        definition,
+        target,
+        startedBy,
+        alerts,
+        parameters,
+        inputs,
+        bindings,
+        risk,
+        gates,
+        losses,
+        mostObjects,
+        usesPerDay,
+        until,
+        Optional.of(parts));
   }
 
   /** Whether a schedule or an alert has started the run, without any person or agent. */

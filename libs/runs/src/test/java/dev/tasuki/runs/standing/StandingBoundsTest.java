@@ -45,7 +45,8 @@ final class StandingBoundsTest {
           List.of("unmanaged-pods"),
           2,
           1,
-          NOW.plus(Duration.ofDays(30)));
+          NOW.plus(Duration.ofDays(30)),
+          Optional.empty());
   private static final StandingRecord REQUEST =
       new StandingRecord("sa-1", TERMS, MEMBER, "", NOW, Optional.empty());
   private static final StandingEvent REQUESTED =

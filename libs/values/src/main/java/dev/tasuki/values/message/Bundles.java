@@ -89,6 +89,7 @@ final class Bundles {
           "api",
           "applications",
           "attachments",
+          "bound",
           "values",
           "aws-causes",
           "aws-side",

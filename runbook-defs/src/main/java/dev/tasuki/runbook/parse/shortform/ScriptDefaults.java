@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.parse.shortform;
 
 import dev.tasuki.catalogue.script.ListHosts;
+import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.values.yaml.YamlNode;
 import dev.tasuki.values.yaml.YamlNode.Entry;
@@ -23,7 +24,10 @@ public final class ScriptDefaults {
 
   /** The inputs that can be inherited. */
   public static final List<String> KEYS =
-      Stream.concat(Stream.of(RUNNER, "env", "files", "interpreter"), OF_RUNNER.stream()).toList();
+      Stream.concat(
+              Stream.of(RUNNER, "env", "files", "interpreter", RunScript.UNBOUND),
+              OF_RUNNER.stream())
+          .toList();
 
   static final ScriptDefaults NONE = new ScriptDefaults(Map.of());
 

@@ -84,7 +84,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
   List<ActionForm> of(HeldStep held) {
     return WAYS.stream()
         .filter(way -> held.ways().contains(way))
-        .filter(way -> way == WayOn.PASS ? may(Verb.COMMAND) : mayCommand())
+        .filter(way -> way.isForApprovers() ? may(Verb.COMMAND) : mayCommand())
         .map(way -> about(way(held, way), held.path(), held.revision()))
         .toList();
   }
@@ -175,7 +175,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
                   .asking(
                       held.proof() ? List.of(Input.line("proof", text("web.proof"))) : List.of());
           case ABORT -> abort(form);
-          case SKIP, UNDO, PASS, CLOSE, SKIP_ITEM, RETRY_FAILED -> form;
+          case SKIP, UNDO, PASS, ACCEPT, CLOSE, SKIP_ITEM, RETRY_FAILED -> form;
         };
     return filled.asking(reason(UserCommand.of(way)));
   }

@@ -18,6 +18,7 @@ import dev.tasuki.workflows.run.memo.RunMemo;
 import dev.tasuki.workflows.run.slack.ChoicesWorkflow;
 import dev.tasuki.workflows.run.slack.FinalUpdateWorkflow;
 import dev.tasuki.workflows.standing.StandingWorkflow;
+import dev.tasuki.workflows.standing.SurveyWorkflow;
 import dev.tasuki.workflows.targetcount.TargetCountWorkflow;
 import io.temporal.common.SearchAttributeKey;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ public record RunQuery(NamespaceAttributes found, String text) {
                 LockWorkflow.TYPE,
                 FinalUpdateWorkflow.TYPE,
                 ChoicesWorkflow.TYPE,
+                SurveyWorkflow.TYPE,
                 UnitsWorkflow.TYPE,
                 ReviewWorkflow.TYPE,
                 BreakerWorkflow.TYPE,

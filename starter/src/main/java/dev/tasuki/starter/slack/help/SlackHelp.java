@@ -57,6 +57,7 @@ public final class SlackHelp {
               usage("rerun-failed", "rerun-failed RUN"),
               usage("done", "done RUN"),
               usage("pass", "pass RUN"),
+              usage("accept", "accept RUN"),
               usage("undo", "undo RUN"),
               usage("close", "close RUN")),
           section(

@@ -47,6 +47,7 @@ import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.protocol.notice.SentPages;
 import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.protocol.pause.SwitchWaits;
+import dev.tasuki.protocol.standing.BindingSurvey;
 import dev.tasuki.protocol.standing.StandingClaim;
 import dev.tasuki.protocol.standing.StandingWatch;
 import dev.tasuki.record.Target;
@@ -215,6 +216,7 @@ final class StoredRoots {
     activity(ActivityNames.INCIDENT_PAGES, SentPages.class, PageAnswers.class);
     activity(RightsRequest.ACTIVITY, RightsRequest.Sent.class, RightsRequest.Lacking.class);
     activity(ChoicesRequest.ACTIVITY, ChoicesRequest.Call.class, ChoicesRequest.Listed.class);
+    activity(BindingSurvey.ACTIVITY, BindingSurvey.Call.class, BindingSurvey.Found.class);
   }
 
   private void others() {

@@ -124,6 +124,7 @@ final class JoinedRuns {
       case "undo" -> Text.beside(what, Text.of("incident.order.undo"));
       case "abort" -> Text.beside(what, Text.of("incident.order.abort"));
       case "close" -> Text.beside(what, Text.of("incident.order.close"));
+      case "accept" -> Text.beside(what, Text.of("incident.order.accept"));
       case "pass" -> Text.beside(what, Text.of("incident.order.pass"));
       default -> Text.literal(what);
     };

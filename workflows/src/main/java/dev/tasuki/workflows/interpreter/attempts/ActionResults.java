@@ -45,6 +45,9 @@ final class ActionResults {
     StepMemory step = run.step(node);
     step.result.answer(answer.kept() ? new TreeMap<>() : answer.output());
     step.tries.lacksResult(false);
+    if (answer.changed()) {
+      step.inputs.reach(answer.reached());
+    }
     run.undoValues.answered(node, answer);
     new CleanUpCalls(run).succeeded(node);
     step.result.seal(answer.evidence());

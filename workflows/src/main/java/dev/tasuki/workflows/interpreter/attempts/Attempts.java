@@ -8,6 +8,7 @@ import dev.tasuki.protocol.activity.EvidenceReference;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.CallBindings;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Receivers;
 import dev.tasuki.workflows.interpreter.context.Run;
@@ -51,11 +52,7 @@ public final class Attempts {
         (call, failure) -> cleanUps.failed(call.subject(), failure));
     on.call(
         Purpose.RESERVE, Execution.Reserved.class, executions::reserved, executions::notReserved);
-    on.call(
-        Purpose.START,
-        Object.class,
-        (node, _) -> executions.started(node),
-        executions::startFailed);
+    on.call(Purpose.START, ActionAnswer.class, executions::started, executions::startFailed);
     on.call(Purpose.FOLLOW, ExecutionReport.class, executions::followed, executions::notFollowed);
     on.timer(Purpose.FOLLOW_AGAIN, executions::follow);
     on.callAbout(
@@ -81,7 +78,7 @@ public final class Attempts {
         results::answered,
         (node, failure) -> {
           run.step(node).resets.failed(failure);
-          failedAttempts.failed(node, failure);
+          failedAttempts.failed(node, new CallBindings(run).take(node, failure));
         });
     on.call(Purpose.EVIDENCE, EvidenceReference.class, results::sealed, results::notSealed);
     on.timer(

@@ -1,10 +1,12 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
+import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.CallBindings;
 import dev.tasuki.workflows.interpreter.context.LeftOpenWarnings;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Receivers;
@@ -72,7 +74,8 @@ final class Executions {
     }
   }
 
-  void notReserved(Node node, CallFailure failure) {
+  void notReserved(Node node, CallFailure reported) {
+    CallFailure failure = new CallBindings(run).take(node, reported);
     boolean refused =
         failure.untouched()
             || failure.reset().isPresent()
@@ -90,13 +93,15 @@ final class Executions {
     }
   }
 
-  void started(Node node) {
+  void started(Node node, ActionAnswer answer) {
+    run.step(node).inputs.reach(answer.reached());
     calls.execution(node).startConfirmed = true;
     run.step(node).calls.forgetOutage();
     follow(node);
   }
 
-  void startFailed(Node node, CallFailure failure) {
+  void startFailed(Node node, CallFailure reported) {
+    CallFailure failure = new CallBindings(run).take(node, reported);
     run.step(node).resets.failed(failure);
     if (failure.neverStarted() || (failure.untouched() && !failure.unknown())) {
       calls.release(node, Execution.Stage.OPEN);

@@ -5,12 +5,14 @@ import dev.tasuki.problem.ErrorCategory;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.runs.binding.Rebinding;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
+import dev.tasuki.workflows.interpreter.state.Hold;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
@@ -141,6 +143,19 @@ final class FailedAttempts {
       backOff(node, failure);
       return;
     }
+    List<Rebinding> rebound =
+        failure.code() == RunbookError.APPROVAL_STALE ? step.inputs.rebound() : List.of();
+    if (!rebound.isEmpty() && node.unwinding() && !doubt) {
+      step.calls.turnAway();
+      step.time.dropDeadline();
+      run.ends.hold(
+          node,
+          Hold.Kind.REBOUND,
+          RunbookError.PLACE_CHANGED,
+          Text.of("bound.cleanup-held", Rebinding.inWords(rebound)),
+          false);
+      return;
+    }
     if (failure.code() == RunbookError.APPROVAL_STALE && !node.aside() && (blind || !doubt)) {
       Optional<Node> gate = node.gatekeeper();
       if (gate.isPresent()) {
@@ -148,6 +163,9 @@ final class FailedAttempts {
           step.calls.turnAway();
           step.calls.forgetFailure();
         }
+        rebound.stream()
+            .filter(it -> it.before().namesFile())
+            .forEach(run.gate(gate.get()).rebound::add);
         step.newGroup();
         gates.ask(gate.get(), node, List.of(failure.message()));
         return;

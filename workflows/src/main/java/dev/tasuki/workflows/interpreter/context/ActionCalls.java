@@ -11,6 +11,7 @@ import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.workflows.interpreter.changes.Try;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
+import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.time.Duration;
@@ -54,7 +55,12 @@ public final class ActionCalls {
   }
 
   public ActionCall of(Node node, SortedMap<String, Object> input, StepMemory step) {
-    return of(node, input, step, step.inputs.facts());
+    Optional<GateMemory.Passage> approved =
+        passed(node)
+            .filter(_ -> run.tree.approvable(node))
+            .map(it -> run.gate(run.tree.node(it.gate())).passages.get(it.revision()));
+    return of(node, input, step, step.inputs.facts())
+        .boundBy(new CallBindings(run).of(node, approved));
   }
 
   private ActionCall of(
@@ -125,20 +131,21 @@ public final class ActionCalls {
    * or group that it belongs to.
    */
   private Optional<GateProof> approval(Node node) {
+    return passed(node)
+        .flatMap(
+            it -> run.gate(run.tree.node(it.gate())).proof(it.revision(), node.path, node.aside()));
+  }
+
+  private Optional<Try.Approval> passed(Node node) {
     List<Node> of = node.aside() ? node.outwards() : List.of(node);
     Optional<Try.Approval> own =
         of.stream().flatMap(n -> run.step(n).tries.approval().stream()).findFirst();
-    if (own.isPresent()) {
-      return run.gate(run.tree.node(own.get().gate()))
-          .proof(own.get().revision(), node.path, node.aside());
-    }
-    if (!node.aside()) {
-      return Optional.empty();
+    if (own.isPresent() || !node.aside()) {
+      return own;
     }
     return node.gatekeeper()
-        .map(run::gate)
-        .filter(gate -> !gate.passages.isEmpty())
-        .flatMap(gate -> gate.proof(gate.lastPassageOfCleanup(node.path), node.path, node.aside()));
+        .filter(gate -> !run.gate(gate).passages.isEmpty())
+        .map(gate -> new Try.Approval(gate.path, run.gate(gate).lastPassageOfCleanup(node.path)));
   }
 
   public String look(Purpose purpose, String owner, Node node, SortedMap<String, Object> input) {
@@ -154,6 +161,40 @@ public final class ActionCalls {
         node,
         input,
         ActionPhase.IDENTIFY.activityOf(node.action().action()));
+  }
+
+  /**
+   * Asks, for a gate, where a step would go and which files it would call.
+   *
+   * @param path of the step, which need not exist yet
+   * @param at an existing step with the same target
+   */
+  public void bind(
+      String gate, String path, Node at, String action, SortedMap<String, Object> input) {
+    ActionCall call =
+        new ActionCall(
+            input,
+            run.target(at),
+            run.reference,
+            run.start.body().mode(),
+            path,
+            1,
+            1,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            run.lineage,
+            List.of());
+    run.call(
+        gate,
+        Purpose.GATE_BINDING,
+        path,
+        ActionPhase.IDENTIFY.activityOf(action),
+        CallKind.LOOK,
+        call,
+        Outbox.Timeouts.LOOK,
+        "where " + run.templates.label(at) + " would go");
   }
 
   /** Asks a worker whether the run was reset or restored, which the run itself cannot see. */

@@ -68,7 +68,7 @@ public record ForgottenChanges(Run run) {
                 .isPresent();
     boolean explained =
         (one.time() <= step.resets.sent().examinedUntil() || repeatedSafely)
-            && one.equals(
+            && one.asksTheSame(
                 IntentId.of(
                     run.reference,
                     run.lineage,

@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.interpreter.context;
 
+import dev.tasuki.catalogue.systems.Notifications;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Reference;
 import dev.tasuki.runbook.outline.PlacedStep;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -82,6 +82,16 @@ public record ReplacedInputs(Run run, Node change) {
         : replaced.stream().filter(name -> !isFollowed(name, used)).toList();
   }
 
+  /** Returns the replaced inputs whose original value a {@code finally} around the change uses. */
+  public List<String> keptByFinally(Node owner, Set<String> replaced) {
+    List<Object> used = new ArrayList<>();
+    owner.placed.inside(Slot.Kind.FINALLY).stream()
+        .filter(it ->
+            !(it.step() instanceof Step.Action action && Notifications.include(action.action())))
+        .forEach(step -> addUsed(step, new TreeMap<>(), used));
+    return replaced.stream().filter(name -> usesWritten(name, used)).toList();
+  }
+
   private static void addUsed(
       PlacedStep placed, Map<String, String> substitutes, List<Object> used) {
     switch (placed.step()) {
@@ -98,12 +108,15 @@ public record ReplacedInputs(Run run, Node change) {
   }
 
   private boolean isFollowed(String name, List<Object> used) {
-    SortedSet<Reference> read = StepBindings.read(used);
-    boolean usesWritten =
-        !Collections.disjoint(read, StepBindings.read(written(name)))
-            || !Collections.disjoint(values(used).toList(), values(written(name)).toList());
+
     boolean namesThePlace = run.facts(change).targetFields().contains(name);
-    return !usesWritten && (!namesThePlace || read.contains(new Reference("input", name)));
+    return !usesWritten(name, used)
+        && (!namesThePlace || StepBindings.read(used).contains(new Reference("input", name)));
+  }
+
+  private boolean usesWritten(String name, List<Object> used) {
+    return !Collections.disjoint(StepBindings.read(used), StepBindings.read(written(name)))
+        || !Collections.disjoint(values(used).toList(), values(written(name)).toList());
   }
 
   private Object written(String name) {

@@ -44,6 +44,9 @@ final class WaysOn {
         && run.step(node).time.standstill().stream().anyMatch(WaysOn::passable)) {
       ways.add(WayOn.PASS);
     }
+    if (kind == Hold.Kind.REBOUND) {
+      ways.add(WayOn.ACCEPT);
+    }
     boolean undoable = run.start.body().mode() != Mode.DIAGNOSE && !node.aside();
     if (undoable && run.memory.ending.isEmpty()) {
       ways.add(WayOn.UNDO);
@@ -54,7 +57,10 @@ final class WaysOn {
 
   /** Whether {@code done} is offered. While stopping, it only confirms that the change happened. */
   private boolean mayBeDone(Node node, Hold.Kind kind, boolean unknown, boolean leaving) {
-    if (kind == Hold.Kind.DEBT || kind == Hold.Kind.UNDO_VALUES || kind == Hold.Kind.UNDO_MISFIT) {
+    if (kind == Hold.Kind.REBOUND
+        || kind == Hold.Kind.DEBT
+        || kind == Hold.Kind.UNDO_VALUES
+        || kind == Hold.Kind.UNDO_MISFIT) {
       return true;
     }
     if (unknown) {

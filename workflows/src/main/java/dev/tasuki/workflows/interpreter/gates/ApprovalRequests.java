@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.interpreter.gates;
 
 import dev.tasuki.attempt.Look;
+import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -33,6 +34,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Prepares the approval requests of gates, opens them and closes them. */
@@ -46,6 +48,7 @@ final class ApprovalRequests {
   private final GateReviews reviews;
   private final OptionalTests tests;
   private final StandingClaims claims;
+  private final GateBindings bindings;
 
   ApprovalRequests(
       Run run, Guards guards, Approvals approvals, GateTimers timers, GateReviews reviews) {
@@ -56,6 +59,7 @@ final class ApprovalRequests {
     this.reviews = reviews;
     this.tests = new OptionalTests(run);
     this.claims = new StandingClaims(run, approvals, reviews);
+    this.bindings = new GateBindings(run, approvals);
   }
 
   /**
@@ -80,6 +84,7 @@ final class ApprovalRequests {
     gate.passed = Optional.empty();
     gate.parts = new ArrayList<>();
     gate.awaited = new ArrayList<>();
+    gate.bound = new ArrayList<>();
     gate.policy = Optional.empty();
     if (guards.premiseCounts()) {
       // Check the premise first, because an object that is gone cannot be previewed.
@@ -178,12 +183,13 @@ final class ApprovalRequests {
       Node covered = run.tree.node(part.path());
       if (canPreview(part) && !part.looked()) {
         gate.awaited.add(part.path());
-        run.calls.look(Purpose.GATE_LOOK, node.path, covered, part.input());
+        run.calls.look(Purpose.GATE_LOOK, node.path, covered, GateBindings.known(part));
       } else if (!part.looked() && run.tree.declared(covered)) {
         gate.awaited.add(part.path());
         run.calls.identify(node.path, covered, part.input());
       }
     }
+    bindings.request(node);
     run.call(
         node.path,
         ServiceCall.GATE_POLICY,
@@ -252,8 +258,26 @@ final class ApprovalRequests {
                 facts,
                 canPreview(part))
             : part);
-    gate.awaited.remove(path);
-    prepared(node);
+    bound(call, look);
+  }
+
+  void bound(Receivers.Returned call, Look look) {
+    GateMemory gate = run.gate(call.node());
+    bindings.add(gate, look);
+    gate.awaited.remove(call.subject());
+    prepared(call.node());
+  }
+
+  /**
+   * A cleanup that cannot run now, as on a system that is not configured, holds up no change. It
+   * stays unbound, so the run asks if it can run later.
+   */
+  void notBound(Receivers.Returned call, CallFailure failure) {
+    if (failure.code() == RunbookError.FILE_UNPINNED) {
+      cannotAsk(call.node(), failure);
+    } else {
+      bound(call, Look.of(new TreeMap<>(), List.of(), Fidelity.NONE));
+    }
   }
 
   void policyKnown(Node node, GatePolicy policy) {
@@ -359,6 +383,9 @@ final class ApprovalRequests {
     gate.parts.forEach(part -> lines.addAll(Approvals.lines(part)));
 
     gate.asides.forEach(aside -> lines.addAll(Approvals.lines(aside)));
+    GateBindings.sort(gate);
+    lines.addAll(Approvals.lines(gate.bound));
+    gate.rebound.clear();
     gate.asked.put(gate.revision, lines);
     gate.covered = approvals.covered(gate);
     ApprovalRequest request = approvals.approvalRequest(node, gate);
@@ -419,6 +446,7 @@ final class ApprovalRequests {
       Purpose purpose = entry.getValue().purpose();
       if (entry.getValue().path().equals(node.path)
           && (purpose == Purpose.GATE_LOOK
+              || purpose == Purpose.GATE_BINDING
               || purpose == Purpose.GATE_POLICY
               || purpose == Purpose.GATE_STANDING
               || purpose == Purpose.GATE_PLACE)) {

@@ -14,6 +14,7 @@ import dev.tasuki.protocol.approval.GateRequest;
 import dev.tasuki.protocol.approval.GateStep;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.script.WrittenScript;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.view.asked.ShownScript;
 import dev.tasuki.runs.view.parts.ApprovalWindow;
@@ -174,6 +175,11 @@ final class Approvals {
     List<GateMemory.Covered> covered = new ArrayList<>();
     gate.parts.forEach(part -> covered.add(covered(asked(part), false)));
     gate.asides.forEach(aside -> covered.add(covered(asides.asked(aside), true)));
+    if (!gate.bound.isEmpty()) {
+      GateBindings.sort(gate);
+      covered.add(
+          new GateMemory.Covered(true, "", "bound " + Json.digest(gate.bound), new TreeMap<>()));
+    }
     return covered;
   }
 
@@ -194,6 +200,17 @@ final class Approvals {
   /** The undo and {@code finally} changes that the approval also covers. */
   List<GateMemory.Aside> asides(Node gate, List<GateMemory.Part> parts) {
     return asides.of(gate, parts);
+  }
+
+  /** The value of a template in a cleanup, if it can no longer change. */
+  Optional<Object> settled(GateMemory.Aside aside, String template) {
+    return asides.settled(aside, template);
+  }
+
+  static List<String> lines(List<BoundPart> bound) {
+    return BoundPart.folded(bound).stream()
+        .map(it -> it.inWords().english() + " = " + Run.cut(it.valueInWords().english(), SHOWN))
+        .toList();
   }
 
   static List<String> lines(GateMemory.Aside aside) {

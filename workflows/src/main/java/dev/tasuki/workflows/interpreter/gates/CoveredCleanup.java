@@ -212,6 +212,18 @@ final class CoveredCleanup {
     }
   }
 
+  Optional<Object> settled(GateMemory.Aside aside, String template) {
+    Node node = run.tree.node(aside.at());
+    return aside.at().equals(aside.path())
+        ? settled(
+                node,
+                template,
+                node.origin.flatMap(
+                    change -> run.gate(change.gatekeeper().orElseThrow()).part(change.path)))
+            .flatMap(value -> value)
+        : Optional.empty();
+  }
+
   private boolean settled(
       Node node, Reference reference, Bindings seen, Optional<GateMemory.Part> of) {
     return switch (reference.root()) {

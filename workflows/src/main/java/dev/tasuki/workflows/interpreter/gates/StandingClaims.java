@@ -51,7 +51,8 @@ record StandingClaims(Run run, Approvals approvals, GateReviews reviews) {
             digest,
             changes,
             new CauseDoubts(run).wasAttended(),
-            new CauseDoubts(run).about(node)),
+            new CauseDoubts(run).about(node),
+            List.copyOf(gate.bound)),
         "standing approval for " + run.templates.label(node));
     return true;
   }

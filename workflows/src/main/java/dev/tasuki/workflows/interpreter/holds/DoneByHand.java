@@ -102,9 +102,8 @@ final class DoneByHand {
     String said = command.person().name() + ": " + command.reason() + proof;
     if (hold.kind() == Hold.Kind.UNDO_MISFIT) {
       step.holds.confirmUndo(true);
-      node.origin
-          .orElseThrow()
-          .undo
+      Node owner = node.origin.orElseThrow();
+      (node.role == Node.Role.FINALLY ? owner.lastly : owner.undo)
           .forEach(undo -> run.over(undo, StepState.DONE, Text.of("by-hand.done", said)));
       return Text.of("answer.hand");
     }

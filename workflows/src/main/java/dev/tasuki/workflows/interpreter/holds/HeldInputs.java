@@ -53,7 +53,15 @@ final class HeldInputs {
           run.memory.follows(RuleChange.INPUTS_CHANGE_AT_A_HELD_GATE)
               ? Optional.empty()
               : Optional.of(Text.of("retry.awaits-approval"));
-      case GROUP, MAX_DURATION, RESET, FREEZE, UNDO_ASKED, UNDO_VALUES, UNDO_MISFIT, DEBT ->
+      case GROUP,
+          MAX_DURATION,
+          RESET,
+          FREEZE,
+          UNDO_ASKED,
+          UNDO_VALUES,
+          UNDO_MISFIT,
+          REBOUND,
+          DEBT ->
           Optional.of(Text.of("retry.not-failed"));
     };
   }

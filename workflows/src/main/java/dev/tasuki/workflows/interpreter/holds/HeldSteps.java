@@ -54,6 +54,7 @@ public final class HeldSteps {
   private final Closing closing;
   private final ItemCommands items;
   private final CancellationQuestion cancellation;
+  private final Acceptances acceptances;
 
   public HeldSteps(Run run, Gatekeeper gates, Attempts attempts, Unwinder unwinder) {
     this.run = run;
@@ -62,6 +63,7 @@ public final class HeldSteps {
     this.heldInputs = new HeldInputs(run);
     this.retries = new Retries(run, heldInputs, gates, attempts, unwinder);
     this.byHand = new DoneByHand(run, heldInputs, unwinder);
+    this.acceptances = new Acceptances(run, retries);
     this.closing = new Closing(run);
     this.items = new ItemCommands(run, attempts, retries);
     this.cancellation = new CancellationQuestion(run, attempts);
@@ -157,6 +159,9 @@ public final class HeldSteps {
     if (command.wayOn() == WayOn.PASS) {
       checkPass(command, run.step(run.tree.node(command.step())));
     }
+    if (command.wayOn() == WayOn.ACCEPT) {
+      acceptances.check(run.tree.node(command.step()), command);
+    }
     boolean passesOver =
         command.wayOn() == WayOn.SKIP
             || command.wayOn() == WayOn.SKIP_ITEM
@@ -168,7 +173,8 @@ public final class HeldSteps {
     switch (command.wayOn()) {
       case RETRY -> retries.check(node, hold.get(), command);
       case DONE -> byHand.check(node, hold.get(), command);
-      case SKIP, UNDO, ABORT, PASS, CLOSE, SKIP_ITEM, RETRY_FAILED -> checkNoFields(command);
+      case SKIP, UNDO, ABORT, PASS, ACCEPT, CLOSE, SKIP_ITEM, RETRY_FAILED ->
+          checkNoFields(command);
     }
   }
 
@@ -296,6 +302,7 @@ public final class HeldSteps {
           case CLOSE -> closing.carryOut(command);
           case SKIP_ITEM -> items.skip(run.tree.node(command.step()), command);
           case RETRY_FAILED -> items.retry(run.tree.node(command.step()));
+          case ACCEPT -> acceptances.carryOut(run.tree.node(command.step()), command);
           case PASS -> pass(run.tree.node(command.step()), order);
         };
     if (List.of(WayOn.UNDO, WayOn.ABORT, WayOn.CLOSE).contains(command.wayOn())) {

@@ -205,6 +205,7 @@ final class Retries {
         run.memory.idleSince = Optional.empty();
         step.enter();
       }
+      case REBOUND -> step.enter();
       case FREEZE -> attempts.goOn(node);
       case UNDO_ASKED, UNDO_VALUES, UNDO_MISFIT -> unwinder.ordered(node);
       case DEBT -> unwinder.retry(node);

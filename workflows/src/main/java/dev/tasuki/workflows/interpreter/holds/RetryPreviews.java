@@ -39,7 +39,7 @@ record RetryPreviews(Run run, Attempts attempts) {
   private Stream<Node> resumed(Node node, Hold hold) {
     return switch (hold.kind()) {
       case UNDO_ASKED, UNDO_VALUES, UNDO_MISFIT -> Stream.empty();
-      case UNKNOWN, FREEZE, MAX_DURATION -> Stream.of(node);
+      case UNKNOWN, FREEZE, REBOUND, MAX_DURATION -> Stream.of(node);
       case RESET ->
           run.holds().entrySet().stream()
               .filter(it -> it.getValue().kind() == Hold.Kind.RESET)

@@ -72,6 +72,11 @@ public record CallFailure(
         true);
   }
 
+  public CallFailure withHint(Optional<SortedMap<String, Object>> other) {
+    return new CallFailure(
+        code, message, neverStarted, lost, delay, other, reset, standstill, untouched);
+  }
+
   public Text withCode() {
     return Text.join(" ", code.id(), message);
   }

@@ -9,6 +9,8 @@ import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.protocol.approval.GateStep;
 import dev.tasuki.protocol.policy.Quorum;
+import dev.tasuki.runs.binding.BoundPart;
+import dev.tasuki.runs.binding.Rebinding;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
@@ -56,6 +58,8 @@ public final class GateMemory {
   public String risk = "";
   public Optional<GatePolicy> policy = Optional.empty();
 
+  private Optional<GatePolicy> passedBy = Optional.empty();
+
   /** Steps whose previews are still awaited. */
   public List<String> awaited = new ArrayList<>();
 
@@ -83,6 +87,12 @@ public final class GateMemory {
   /** The steps that the digest of the open approval request covers. */
   public List<Covered> covered = new ArrayList<>();
 
+  /** Where the steps of the latest request go, and the files that they call. */
+  public List<BoundPart> bound = new ArrayList<>();
+
+  /** What a worker has found in place of approved files, until the next request shows it. */
+  public List<Rebinding> rebound = new ArrayList<>();
+
   /** Caches the Merkle tree of each revision. */
   private transient SortedMap<Integer, DigestTree> trees = new TreeMap<>();
 
@@ -103,7 +113,8 @@ public final class GateMemory {
       ApprovalRequest question,
       List<Covered> covered,
       List<Signed<DecisionRecord>> decisions,
-      Optional<StandingProof> standing) {}
+      Optional<StandingProof> standing,
+      List<BoundPart> bound) {}
 
   /** The steps that wait for the answer. */
   public List<String> waiters = new ArrayList<>();
@@ -181,10 +192,15 @@ public final class GateMemory {
 
   /** Records that the current revision has passed. */
   public void pass(Optional<StandingProof> standing) {
+    passedBy = policy;
     passages.put(
         revision,
         new Passage(
-            question.orElseThrow(), List.copyOf(covered), List.copyOf(decisions), standing));
+            question.orElseThrow(),
+            List.copyOf(covered),
+            List.copyOf(decisions),
+            standing,
+            List.copyOf(bound)));
   }
 
   public static DigestTree tree(List<Covered> covered) {
@@ -283,7 +299,13 @@ public final class GateMemory {
         missing(),
         differences(),
         List.of(),
-        window);
+        window,
+        BoundPart.folded(bound));
+  }
+
+  /** Who may decide here. A request that could not be prepared has no policy of its own. */
+  public Optional<GatePolicy> lastPolicy() {
+    return policy.or(() -> passedBy);
   }
 
   public boolean asking() {

@@ -54,6 +54,9 @@ public record Hold(
     /** The undo steps would use another target or other values than their change did. */
     @JsonProperty("undo-misfit")
     UNDO_MISFIT,
+    /** A cleanup would go to another place, or call another file, than it is bound to. */
+    @JsonProperty("rebound")
+    REBOUND,
     /** An undo failed. */
     @JsonProperty("debt")
     DEBT

@@ -1,6 +1,8 @@
 package dev.tasuki.workflows.interpreter.state;
 
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.binding.BoundPart;
+import dev.tasuki.runs.binding.Rebinding;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.values.altered.Alterations;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What a step runs with: its inputs, its target, and what approvers saw of them. */
 @JsonFields
@@ -21,6 +24,8 @@ public final class InputMemory {
   private Optional<Target> target = Optional.empty();
   private Optional<SortedMap<String, Object>> facts = Optional.empty();
   private List<Text> effects = List.of();
+  private List<BoundPart> reached = List.of();
+  private List<Rebinding> rebound = List.of();
   private Optional<SortedMap<String, Object>> hint = Optional.empty();
 
   public SortedMap<String, Object> values() {
@@ -93,6 +98,25 @@ public final class InputMemory {
   public void approve(SortedMap<String, Object> seen, List<Text> previewed) {
     facts = Optional.of(seen);
     effects = previewed;
+  }
+
+  /** Everywhere that the step's attempts went, the latest last. */
+  public List<BoundPart> reached() {
+    return reached;
+  }
+
+  public void reach(List<BoundPart> parts) {
+    reached =
+        Stream.concat(reached.stream().filter(it -> !parts.contains(it)), parts.stream()).toList();
+  }
+
+  /** What a cleanup is held for, and an approver can accept. */
+  public List<Rebinding> rebound() {
+    return rebound;
+  }
+
+  public void rebound(List<Rebinding> differences) {
+    rebound = differences;
   }
 
   /** The progress that an attempt has reported, from which the next one continues. */

@@ -28,6 +28,8 @@ public enum Purpose {
   CLEAN_UP(Meanwhile.WORKS),
   @JsonProperty("gate-look")
   GATE_LOOK(Meanwhile.WORKS),
+  @JsonProperty("gate-binding")
+  GATE_BINDING(Meanwhile.WORKS),
   @JsonProperty("gate-policy")
   GATE_POLICY(Meanwhile.WORKS),
   @JsonProperty("gate-standing")

@@ -160,7 +160,11 @@ public enum RuleChange {
   /** Before, a change could be marked as done with inputs for which no undo had been approved. */
   DONE_NEEDS_APPROVED_INPUTS(10),
   /** Before, a freeze or a long pause took a run out of its standing approval. */
-  WAITING_KEEPS_THE_STANDING_APPROVAL(11);
+  WAITING_KEEPS_THE_STANDING_APPROVAL(11),
+  /** A request also binds the places and files of cleanups, and of steps without a preview. */
+  EVERY_STEP_IS_BOUND(11),
+  /** Before, a {@code finally} silently kept an input that a responder had replaced in a change. */
+  FINALLY_FITS_ITS_CHANGES(11);
 
   /** The change id under which a history records the rules of its run. */
   public static final String MARKER = "tasuki-semantics";

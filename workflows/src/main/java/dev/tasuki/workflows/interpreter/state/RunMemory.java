@@ -3,6 +3,7 @@ package dev.tasuki.workflows.interpreter.state;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.tasuki.runs.binding.Rebinding;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.pause.Pause;
@@ -152,6 +153,9 @@ public final class RunMemory {
   public Optional<String> guarding = Optional.empty();
 
   public PremiseMemory premise = new PremiseMemory();
+
+  /** The other places and files that approvers have accepted for cleanups. */
+  public List<Rebinding> accepted = new ArrayList<>();
 
   /** When the run's alert resolved. */
   public Optional<Instant> alertResolved = Optional.empty();

@@ -59,24 +59,49 @@ record UndoQuestions(Run run) {
   }
 
   /**
-   * Holds a runbook's undo steps if they would not fit their change, or it may still be running.
+   * Holds a runbook's undo or {@code finally} steps if they would not fit their change, or it may
+   * still be running.
    */
   boolean asksAboutMisfit(Node first) {
     StepMemory step = run.step(first);
-    if (first.role != Node.Role.UNDO
+    boolean last =
+        first.role == Node.Role.FINALLY && run.memory.follows(RuleChange.FINALLY_FITS_ITS_CHANGES);
+    if ((first.role != Node.Role.UNDO && !last)
         || step.holds.undoConfirmed()
         || run.dryRun.on()
         || !run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
       return false;
     }
     Optional<Text> why =
-        Stream.concat(mayStillRun(first).stream(), misfit(first).stream())
+        (last
+                ? misfitsOfFinally(first)
+                : Stream.concat(mayStillRun(first).stream(), misfit(first).stream()))
             .reduce((one, other) -> Text.join(" ", one, other));
     if (why.isPresent() && step.holds.current().isEmpty()) {
       run.ends.hold(
           first, Hold.Kind.UNDO_MISFIT, RunbookError.UNDO_VALUES_UNKNOWN, why.get(), false);
     }
     return why.isPresent();
+  }
+
+  private Stream<Text> misfitsOfFinally(Node first) {
+    Node owner = first.origin.orElseThrow();
+    return owner.withInner().stream()
+        .filter(it -> run.tree.changes(it) && run.step(it).mayHaveChanged())
+        .flatMap(change -> {
+          SortedMap<String, Object> replaced = run.step(change).inputs.replaced();
+          replaced
+              .keySet()
+              .retainAll(new ReplacedInputs(run, change).keptByFinally(owner, replaced.keySet()));
+          return replaced.isEmpty()
+              ? Stream.empty()
+              : Stream.of(
+                  Text.of(
+                      "bound.finally-misfit",
+                      run.templates.label(change),
+                      Run.cut(ValueText.of(replaced), 200)));
+        })
+        .limit(1);
   }
 
   private Optional<Text> mayStillRun(Node first) {

@@ -5,8 +5,9 @@ import static dev.tasuki.runs.view.asked.CardRow.Place.DETAIL;
 import static dev.tasuki.runs.view.asked.CardRow.Place.SUBJECT;
 import static dev.tasuki.runs.view.asked.CardRow.Place.WARNING;
 
-import dev.tasuki.catalogue.script.CalledFiles;
+import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptRules;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.loop.RepeatedCode;
@@ -15,6 +16,7 @@ import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.ExcludedApprover;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.run.StepTitles;
+import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.VisibleText;
 import java.util.ArrayList;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -46,7 +49,7 @@ public record ApprovalCard(
     implements AskedCard {
   private static final int CHIEF_EFFECTS = 3;
   private static final int NAMED_CHANGES = 4;
-  private static final int NAMED_FILES = 10;
+  private static final int NAMED_PARTS = 20;
 
   /**
    * A step that the approval covers too.
@@ -135,22 +138,32 @@ public record ApprovalCard(
         : named;
   }
 
-  /** Empty unless a script runs a file whose content the request cannot show. */
-  private static String unpinned(List<ShownScript> scripts, Locale language) {
-    List<String> files =
-        scripts.stream()
-            .map(ScriptCard::code)
-            .distinct()
-            .flatMap(code -> CalledFiles.of(code).stream())
+  /** The reasons for which authors have waived the binding of called files. */
+  private static List<String> waivers(List<ShownScript> scripts, Locale language) {
+    return scripts.stream()
+        .filter(it -> it.input().containsKey(RunScript.UNBOUND))
+        .map(it ->
+            Text.of(
+                    "asked.unpinned",
+                    it.title(),
+                    VisibleText.of(String.valueOf(it.input().get(RunScript.UNBOUND))))
+                .in(language))
+        .distinct()
+        .toList();
+  }
+
+  private static List<String> bound(
+      OpenApproval request, Predicate<BoundPart> wanted, Locale language) {
+    List<Text> lines =
+        request.bound().stream()
+            .filter(wanted)
+            .map(it ->
+                it.unread()
+                    ? Text.of("asked.unread", it.inWords())
+                    : Text.join(": ", it.inWords(), it.valueInWords()))
             .distinct()
             .toList();
-    if (files.isEmpty()) {
-      return "";
-    }
-    String named = String.join(", ", files.stream().limit(NAMED_FILES).toList());
-    return Text.of(
-            "asked.unpinned", VisibleText.of(named) + (files.size() > NAMED_FILES ? ", …" : ""))
-        .in(language);
+    return ShortList.ofTexts(lines, NAMED_PARTS).stream().map(it -> it.in(language)).toList();
   }
 
   /** A new field of an approval request gets its row here. */
@@ -174,7 +187,8 @@ public record ApprovalCard(
             .map(it -> it.in(language, times))
             .toList());
     rows.add(WARNING, "no-undo", withoutUndo(changes, language));
-    rows.add(WARNING, "unpinned", unpinned(scripts, language));
+    rows.add(WARNING, "unpinned", waivers(scripts, language));
+    rows.add(WARNING, "unread", bound(request, BoundPart::unread, language));
     if (run.target().isPlace()) {
       rows.add(SUBJECT, "target", run.target().withEnvironment());
     }
@@ -183,6 +197,7 @@ public record ApprovalCard(
     if (dryRuns.size() == 1) {
       rows.add(SUBJECT, "dry-run", dryRuns);
     }
+    rows.add(SUBJECT, "called", bound(request, it -> it.namesFile() && !it.unread(), language));
     new LoopRows(request, language).addTo(rows);
     if (run.start().requester().confirmsAlone()) {
       rows.add(DECISION, "needs", Text.of("asked.alone").in(language));
@@ -206,6 +221,7 @@ public record ApprovalCard(
     if (!request.confirm().isEmpty()) {
       rows.add(DECISION, "confirm", Text.of("asked.confirm", request.confirm()).in(language));
     }
+    rows.add(DETAIL, "places", bound(request, it -> !it.namesFile(), language));
     rows.add(DETAIL, "since", request.asked());
     rows.add(
         DETAIL,

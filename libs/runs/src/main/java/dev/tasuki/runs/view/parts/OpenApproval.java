@@ -3,6 +3,7 @@ package dev.tasuki.runs.view.parts;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.view.loop.CoveredLoop;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
@@ -27,6 +28,7 @@ import java.util.Optional;
  * @param missing the approvals that are still needed, written like {@code approvals}
  * @param loops the covered loops whose size or pace approvers need to know
  * @param window present for a rollout, whose approval lasts longer than others
+ * @param bound where its steps go, and the files that they call
  */
 public record OpenApproval(
     String gate,
@@ -48,7 +50,8 @@ public record OpenApproval(
     List<List<String>> missing,
     @Beside List<Text> differenceTexts,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CoveredLoop> loops,
-    Optional<ApprovalWindow> window) {
+    Optional<ApprovalWindow> window,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BoundPart> bound) {
   public OpenApproval {
     // A risk of a newer release may be anything, so it counts as the highest.
     risk = Objects.requireNonNullElse(risk, Risk.IRREVERSIBLE);
@@ -60,6 +63,7 @@ public record OpenApproval(
     asides = List.copyOf(asides);
     excluded = List.copyOf(excluded);
     loops = List.copyOf(loops);
+    bound = List.copyOf(bound);
     // An open approval request always lacks one; a worker of an earlier release does not say
     // which.
     missing = missing.isEmpty() ? approvals : missing.stream().map(List::copyOf).toList();
@@ -98,6 +102,7 @@ public record OpenApproval(
         missing,
         differenceTexts,
         otherLoops,
-        window);
+        window,
+        bound);
   }
 }

@@ -35,6 +35,7 @@ public final class StepTitles {
           Map.entry("older-rules.rollback", List.of(0)),
           Map.entry("turn.unknown-outcome", List.of(0)),
           Map.entry("undo.other-inputs", List.of(0)),
+          Map.entry("bound.finally-misfit", List.of(0)),
           Map.entry("undo.change-may-run", List.of(0)),
           Map.entry("undo.result-unknown", List.of(0)),
           Map.entry("retry.inputs-changed", List.of(1)),

@@ -19,6 +19,7 @@ import dev.tasuki.activities.script.shell.ShellResult;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.Await;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.FileReference;
 import java.nio.charset.Charset;
@@ -98,6 +99,29 @@ abstract class ShellCases {
     assertThat(text(seen.stdout())).isEqualTo(HOSTILE);
     assertThat(text(seen.stderr())).isEqualTo(HOSTILE);
     assertThat(home.resolve("ran")).doesNotExist();
+  }
+
+  @Test
+  void calledFilesAreReadByTheirPathPatternOrFolderAndNothingRuns() {
+    sh("mkdir sql && printf a >sql/1.sql && printf a >'$(touch ran) x.sh'");
+    List<String> paths =
+        List.of(
+            "$(touch ran) x.sh",
+            "sql/*.sql",
+            "sql",
+            "no/such/file",
+            "none/*.sql",
+            "~/no-such-file");
+    List<String> before = place.digests(paths, Optional.empty());
+    assertThat(before.getFirst()).isEqualTo(Json.digestOfText("a"));
+    assertThat(before.subList(3, 6)).containsOnly("missing");
+    assertThat(place.digests(paths, Optional.empty())).isEqualTo(before);
+    sh("printf b >sql/2.sql");
+    assertThat(place.digests(paths, Optional.empty()).subList(1, 3))
+        .doesNotContainAnyElementsOf(before);
+    assertThat(home.resolve("ran")).doesNotExist();
+    assertFails(
+        () -> place.digests(List.of("gate"), Optional.empty()), RunbookError.FILE_UNPINNED, "gate");
   }
 
   /** The second byte of each of these two characters is a backslash. */
