@@ -181,13 +181,13 @@ public final class SetupCommand extends ConfiguredCommand {
       folder(payloads, true);
       keys.put(List.of("evidence", "folder"), written(payloads, file));
     }
-    if (configuration.journal().isEmpty()) {
+    Optional<JournalSettings> journal = configuration.journal();
+    if (journal.isEmpty()) {
       folder(payloads.resolveSibling("journal"), true);
       keys.put(List.of("journal", "folder"), written(payloads.resolveSibling("journal"), file));
       tell("cli.setup.folder.shared");
-    } else if (configuration.journal().get() instanceof JournalSettings journal
-        && journal.verifying().isEmpty()
-        && journal.location() instanceof JournalSettings.InFolder(Path place)) {
+    } else if (journal.get().verifying().isEmpty()
+        && journal.get().location() instanceof JournalSettings.InFolder(Path place)) {
       // Once a journal has a key, a missing folder may be a file system that is not mounted.
       folder(place, true);
     }

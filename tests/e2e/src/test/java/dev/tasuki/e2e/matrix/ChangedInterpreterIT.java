@@ -10,6 +10,7 @@ import dev.tasuki.runs.view.StepState;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Moment;
 import io.temporal.api.enums.v1.EventType;
+import io.temporal.common.converter.DataConverter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -147,15 +148,13 @@ final class ChangedInterpreterIT {
   }
 
   private static long timersOfTheNewRules(String run) {
+    DataConverter data = rig.clientOptions().getDataConverter();
     return rig.chronicle().events(run).stream()
         .filter(event -> event.getEventType() == EventType.EVENT_TYPE_TIMER_STARTED)
-        .filter(event ->
-            event
-                .getUserMetadata()
-                .getSummary()
-                .getData()
-                .toStringUtf8()
-                .contains(ChangedBuild.TIMER))
+        .filter(event -> event.getUserMetadata().hasSummary())
+        .map(event -> event.getUserMetadata().getSummary())
+        .map(summary -> data.fromPayload(summary, String.class, String.class))
+        .filter(summary -> summary.contains(ChangedBuild.TIMER))
         .count();
   }
 }
