@@ -36,7 +36,9 @@ steps:
             chmod 644 tls.crt.new
             mv tls.crt.new tls.crt
           # If the host reboots meanwhile, this tells whether the certificate was replaced.
-          probe: openssl x509 -in /etc/app/tls.crt -noout -checkend $((30 * 86400))
+          probe: |
+            openssl x509 -in /etc/app/tls.crt -noout -enddate
+            openssl x509 -in /etc/app/tls.crt -noout -checkend $((30 * 86400)) || echo happened=false >>"$TASUKI_OUTPUT"
         undo: { none: The new certificate has the same key and names. }
       - id: restart
         action: script.run

@@ -4,7 +4,9 @@ import dev.tasuki.attempt.RunReference;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.Occasion;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The verified facts about a call.
@@ -15,6 +17,8 @@ import java.util.Optional;
  * @param root the run whose start was signed, if this one runs inside it
  * @param alert the alert that started the run or its parent
  * @param occasion the run's context, such as an incident or a drill, from its signed start
+ * @param secrets lists each runner with each reference to a secret that a script of the outermost
+ *     run or of its children may get from it
  */
 public record Proven(
     boolean aside,
@@ -22,9 +26,21 @@ public record Proven(
     List<String> approvers,
     Optional<RunReference> root,
     Optional<AlertOrigin> alert,
-    Optional<Occasion> occasion) {
+    Optional<Occasion> occasion,
+    Supplier<List<Map.Entry<String, String>>> secrets) {
   public Proven {
     approvers = List.copyOf(approvers);
+  }
+
+  /** Creates an instance for a run that names no secrets. */
+  public Proven(
+      boolean aside,
+      String requester,
+      List<String> approvers,
+      Optional<RunReference> root,
+      Optional<AlertOrigin> alert,
+      Optional<Occasion> occasion) {
+    this(aside, requester, approvers, root, alert, occasion, List::of);
   }
 
   /** Creates an instance for a call without approvers, in a run without a parent. */

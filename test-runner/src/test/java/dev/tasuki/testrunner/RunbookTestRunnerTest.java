@@ -261,6 +261,43 @@ final class RunbookTestRunnerTest {
               evidence: Whether it answers
       """;
 
+  @Test
+  void aStepIsRepeatedIfItsOwnProbeFindsNothingButNotIfThatProbeFails() {
+    List<CaseResult> results =
+        play(
+            """
+            runbook: pause
+            target: cluster
+            steps:
+              - id: pause
+                gate: Pause?
+                kubernetes.rollout: { op: restart, kind: Deployment, namespace: shop, name: web }
+                probe:
+                  action: http.probe
+                  with: { url: "https://shop.example.com/restarts/1" }
+                  happened: result.ok
+                undo: { none: It stays. }
+              - { id: up, http.probe: { url: "https://shop.example.com" }, until: result.ok, within: 1m }
+            """,
+            """
+            test: pause
+            given:
+              target: { name: prod-a }
+              answers: { pause: { crash: before, then: {} }, up: { ok: true } }
+              responders: [ { at: pause, by: hanako, approve: true } ]
+            cases:
+              - name: not found
+                answers: { pause/probe: { ok: false, status: 404 } }
+                expect: { outcome: done }
+              - name: not up yet
+                answers: { pause/probe: { ok: false, status: 503 } }
+                more-responders: [ { at: pause, by: hanako, choose: abort, leave: true, reason: unknown } ]
+                expect: { outcome: aborted }
+            """);
+
+    assertThat(results).hasSize(2).allSatisfy(it -> assertThat(it.passed()).as(text(it)).isTrue());
+  }
+
   /** Each of these waited for ever for a clock that nobody let go on. */
   @Test
   void aCaseEndsAlsoWherePeopleWouldComeAfterItsEnd() {

@@ -91,6 +91,13 @@ final class SignedStarts {
     return ancestors(caller).reversed().stream().findFirst();
   }
 
+  /** The definition of a verified run's root, which has those of all its children. */
+  PinnedRunbook outermost(Caller caller) {
+    Caller root =
+        root(caller).map(it -> new Caller(it.workflowId(), it.firstRunId())).orElse(caller);
+    return origin(beginning(root.workflowId(), root.runId())).runbook();
+  }
+
   /** Returns the parent of a verified run, and so on up to its root. */
   List<RunReference> ancestors(Caller caller) {
     List<RunReference> ancestors = new ArrayList<>();

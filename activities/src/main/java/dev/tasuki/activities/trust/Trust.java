@@ -19,6 +19,7 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.runner.RunnerCalls;
 import dev.tasuki.runbook.script.WrittenScript;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.Person;
@@ -221,7 +222,8 @@ public final class Trust implements Credentials {
         approvers,
         lineage.root(caller),
         start.alert(),
-        start.occasion());
+        start.occasion(),
+        () -> RunnerCalls.secrets(lineage.outermost(caller), lineage.signed(caller).parameters()));
   }
 
   private static Risk stricter(Risk known, Optional<Risk> raised) {

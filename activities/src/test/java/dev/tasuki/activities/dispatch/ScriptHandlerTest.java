@@ -12,6 +12,7 @@ import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.script.ReadScript;
 import dev.tasuki.catalogue.script.RunScript;
+import dev.tasuki.catalogue.script.ScriptCode;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.Execution;
@@ -272,7 +273,13 @@ final class ScriptHandlerTest {
   @CsvSource({
     "echo n=1 >> $TASUKI_OUTPUT, happened",
     "exit 0, cannot-tell",
-    "echo absent; exit 1, did-not-happen",
+    "echo n=1 >> $TASUKI_OUTPUT; echo happened=true >> $TASUKI_OUTPUT, happened",
+    "echo n=1 >> $TASUKI_OUTPUT; echo happened=no >> $TASUKI_OUTPUT, cannot-tell",
+    "echo happened=false >> $TASUKI_OUTPUT, did-not-happen",
+    "echo happened=false >> $TASUKI_OUTPUT; exit 1, cannot-tell",
+    "echo happened=false >> $TASUKI_OUTPUT; echo torn >> $TASUKI_OUTPUT, cannot-tell",
+    "echo absent; exit 1, cannot-tell",
+    "(exit 7) | grep -q 4711, cannot-tell",
     "echo Traceback >&2; exit 1, cannot-tell",
     "exit 2, cannot-tell"
   })
@@ -281,6 +288,32 @@ final class ScriptHandlerTest {
 
     assertThat(Json.tree(probe(call))).containsEntry("probe", verdict);
     assertThat(folder.resolve("lines")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "echo 4712 | grep -q 4711 || echo happened=false >> $TASUKI_OUTPUT, did-not-happen",
+    "(exit 7) | grep -q 4711 || echo happened=false >> $TASUKI_OUTPUT, cannot-tell",
+    "found=$(exit 7); echo happened=false >> $TASUKI_OUTPUT, cannot-tell"
+  })
+  void aProbeThatCouldNotLookStatesNothing(String probe, String verdict) {
+    ActionCall call = script(APPEND, Map.of("probe", probe, "interpreter", ScriptCode.STRICT));
+
+    assertThat(Json.tree(probe(call))).containsEntry("probe", verdict);
+  }
+
+  @Test
+  void aScriptStopsAtAFailedCommandUnlessItWasPinnedBeforeThatRule() {
+    String text = "false\n" + APPEND;
+    ActionCall strict =
+        start(script(text, Map.of("interpreter", ScriptCode.STRICT, "exitCodes", List.of(0, 1))));
+
+    assertThat(Json.write(follow(strict))).contains("\"failed\"", "line 1 failed with exit code 1");
+    assertThat(folder.resolve("lines")).doesNotExist();
+
+    assertThat(release(at(strict, Execution.Stage.OVER))).isTrue();
+    assertThat(follow(start(script(text)))).isInstanceOf(ExecutionReport.Succeeded.class);
+    assertThat(folder.resolve("lines")).hasContent("once");
   }
 
   private static ActionCall script(String text) {

@@ -10,6 +10,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.Protections;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.start.RefusedStarts;
 import dev.tasuki.runbook.check.CheckedRunbook;
@@ -102,6 +103,14 @@ public final class CheckCommand extends OutputCommand {
         .orElse(List.of());
   }
 
+  private Stream<Problem> renewals(CheckedRunbook runbook, Optional<TasukiConfiguration> around) {
+    Secrets secrets = Secrets.of(terminal().environment());
+    return around.stream()
+        .map(configuration ->
+            new StandingRenewals(configuration, secrets, terminal().clock().instant()))
+        .flatMap(renewals -> renewals.warnings(runbook).stream());
+  }
+
   /** The tasuki.yml of {@code --config}, or else the first one among the paths. */
   private Optional<Path> namedConfiguration() {
     return Optional.ofNullable(config)
@@ -136,7 +145,13 @@ public final class CheckCommand extends OutputCommand {
   private void checkFiles(Path root, List<Path> folders, Optional<TasukiConfiguration> around)
       throws IOException {
     problems.addAll(
-        SingleFiles.check(files, folders, around, runbook -> refusedStarts(runbook, around)));
+        SingleFiles.check(
+            files,
+            folders,
+            around,
+            runbook ->
+                Stream.concat(refusedStarts(runbook, around).stream(), renewals(runbook, around))
+                    .toList()));
     for (SourceText file : files) {
       if (!file.file().startsWith(Bundle.PLACE)) {
         problems.addAll(CopyCheck.warnings(root.resolve(file.file())));

@@ -58,6 +58,7 @@ record FirstStart(
     StartRules.checkReviewed(runbook.pin(), invocation.mode());
     GivenFiles given = new GivenFiles(command, invocation.files());
     SortedMap<String, Object> values = given.beside(invocation.parameters());
+    var _ = ParameterValues.secretsIn(values, runbook.definition().parameters()).valid();
     // This spares a start in vain. Defaults that depend on the target are left to the starter.
     if (runbook.variants().size() == 1) {
       var _ = ParameterValues.check(runbook.definition(), values).valid();

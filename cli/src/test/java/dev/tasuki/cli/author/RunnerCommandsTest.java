@@ -108,6 +108,20 @@ final class RunnerCommandsTest {
   }
 
   @Test
+  void anEntryOfTheLastReleaseIsListedForRenewalIfItsScriptNowStopsAtAFailure() throws IOException {
+    ScriptCode former =
+        new ScriptCode(
+            "df ${DIR} | tail -1", Optional.empty(), Optional.empty(), List.of("DIR"), List.of());
+    write("own/tidy.yaml", TIDY.replace("df ${DIR}", former.script()));
+    write("tasuki.yml", SETTINGS.replace(DIGEST, former.digest()));
+
+    assertThat(run("check").out).contains("now stops at its first failed command", former.digest());
+
+    write("own/tidy.yaml", TIDY.replace("\"df ${DIR}\"", "\"df ${DIR}'\""));
+    assertThat(run("check").out).contains("close its quotes");
+  }
+
+  @Test
   void scriptsThatAreListedApprovedOrTrustedPass() {
     assertThat(run("check").out).startsWith("1 runbook, no problems");
   }

@@ -1,5 +1,7 @@
 package dev.tasuki.runbook.parameter;
 
+import dev.tasuki.catalogue.answer.Masks;
+import dev.tasuki.catalogue.masking.PlainSecrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Parameter;
@@ -17,10 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks what is given for a runbook's parameters, and makes it visible to expressions. */
 public final class ParameterValues {
@@ -80,8 +85,42 @@ public final class ParameterValues {
    * {@code true}, {@code 90s}, {@code a,b}), and fills in defaults. All complaints at once.
    */
   public static Checked check(RunbookDefinition runbook, Map<String, ?> given) {
-    return check(
-        runbook.parameters(), Text.of("subject.runbook.named", runbook.id()), given, false);
+    Checked checked =
+        check(runbook.parameters(), Text.of("subject.runbook.named", runbook.id()), given, false);
+    List<Complaint> secrets = secretsIn(given, runbook.parameters()).complaints();
+    if (secrets.isEmpty()) {
+      return checked;
+    }
+    // Another complaint about such a value would quote it.
+    Set<String> names = secrets.stream().map(Complaint::parameter).collect(Collectors.toSet());
+    SortedMap<String, Object> values = new TreeMap<>(checked.values());
+    values.keySet().removeAll(names);
+    Stream<Complaint> others =
+        checked.complaints().stream().filter(it -> !names.contains(it.parameter()));
+    return new Checked(values, Stream.concat(secrets.stream(), others).toList());
+  }
+
+  /**
+   * Complains of each value that is unmistakably a secret, without quoting it. Ask before a value
+   * is recorded, and not in a workflow, which has recorded it already.
+   *
+   * @param declared whose defaults are part of the runbook anyway
+   */
+  public static Checked secretsIn(Map<String, ?> given, List<Parameter> declared) {
+    List<Complaint> found = new ArrayList<>();
+    renamed(declared, given)
+        .forEach((name, value) -> {
+          if (value != null
+              && declared.stream().noneMatch(it -> it.defaultValue().equals(Optional.of(value)))) {
+            PlainSecrets.in(value)
+                .map(kind -> Text.of("plain-secret.refused", shown(name), kind))
+                .ifPresent(why ->
+                    found.add(
+                        new Complaint(
+                            name, why, Optional.of(Text.of("plain-secret.refused.hint")))));
+          }
+        });
+    return new Checked(new TreeMap<>(), found);
   }
 
   /** As above, for what is no runbook: a block or a guard. */
@@ -195,7 +234,10 @@ public final class ParameterValues {
         Text.of(
             ofForm ? "form.field.wrong" : "parameter.wrong",
             parameter.name(),
-            shown(FileReference.parse(value).map(FileReference::name).orElse(value.toString())),
+            parameter.type() == ParameterType.SECRET || PlainSecrets.in(value).isPresent()
+                ? Masks.MARK
+                : shown(
+                    FileReference.parse(value).map(FileReference::name).orElse(value.toString())),
             bad.expected()),
         parameter.choices().isEmpty()
             ? Optional.empty()

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.script.ListHosts;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.configuration.runner.Runner;
+import dev.tasuki.configuration.runner.RunnerSecret;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.ChildMode;
 import dev.tasuki.runbook.definition.GuardUse;
@@ -76,6 +77,26 @@ public final class RunnerCalls {
   /** Finds the calls without regard to their targets. */
   public static List<RunnerCall> of(PinnedRunbook runbook) {
     return of(runbook, Optional.empty(), List.of());
+  }
+
+  /**
+   * Each runner with each reference that the run's scripts may get from it: those that their steps
+   * name, and the values of its secret parameters.
+   */
+  public static List<Map.Entry<String, String>> secrets(
+      PinnedRunbook runbook, Map<String, Object> parameters) {
+    return of(runbook).stream()
+        .flatMap(call ->
+            Stream.<Object>concat(
+                    call.with().get("secrets") instanceof Map<?, ?> named
+                        ? named.values().stream()
+                        : Stream.empty(),
+                    parameters.values().stream())
+                .map(Object::toString)
+                .filter(value -> value.startsWith(RunnerSecret.PREFIX))
+                .map(reference -> Map.entry(call.runner(), reference)))
+        .distinct()
+        .toList();
   }
 
   /** The declared runners that a runbook calls, and that list it. */

@@ -6,7 +6,9 @@ import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.runner.RunnerIdentity;
 import dev.tasuki.configuration.runner.RunnerRules;
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runbook.script.WrittenScript;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,8 +65,22 @@ public final class RunnerRefusals {
     }
     // A listed digest is of no use to a script that has no identity.
     if (hasIdentity) {
-      call.ungatedDigest().ifPresent(digest -> check("script", () -> rules.checkUngated(digest)));
+      call.ungatedDigest().ifPresent(digest -> check("script", () -> checkUngated(rules, digest)));
     }
+  }
+
+  private void checkUngated(RunnerRules rules, String digest) {
+    Runner runner = rules.runner();
+    String former =
+        WrittenScript.of(call.action(), call.with()).orElseThrow().withoutStrictness().digest();
+    if (!runner.trustsAuthors()
+        && !runner.ungated().contains(digest)
+        && runner.ungated().contains(former)) {
+      throw new RunbookException(
+          RunbookError.NOT_LISTED,
+          Text.of("script-step.renew.ungated", runner.name(), digest, former));
+    }
+    rules.checkUngated(digest);
   }
 
   private void checkIdentity(RunnerRules rules) {

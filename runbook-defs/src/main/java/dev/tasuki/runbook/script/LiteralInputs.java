@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.script;
 
+import dev.tasuki.catalogue.script.ScriptCode;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.expression.TemplateText;
@@ -21,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -52,7 +53,10 @@ public final class LiteralInputs {
     // a step whose inputs come from the runbook, so files are read both before and after.
     return each(
         Skeletons.expanded(each(layers, LiteralInputs::withFiles)),
-        file -> rewritten(withFiles(ShortForms.expanded(file)), (_, input) -> escaped(input)));
+        file ->
+            rewritten(
+                withFiles(ShortForms.expanded(file)),
+                with -> each(strict(with), LiteralInputs::escaped)));
   }
 
   /** Whether this input of the action is taken as it is written. */
@@ -65,6 +69,38 @@ public final class LiteralInputs {
     return layers.stream().map(layer -> layer.stream().map(change).toList()).toList();
   }
 
+  private static Mapping each(Mapping with, UnaryOperator<Entry> change) {
+    return new Mapping(with.place(), with.entries().stream().map(change).toList());
+  }
+
+  /** Names the strict interpreter only where it matters, so that other digests stay. */
+  private static Mapping strict(Mapping with) {
+    Function<String, Optional<Scalar>> input =
+        name ->
+            with.entry(name)
+                .map(Entry::value)
+                .filter(Scalar.class::isInstance)
+                .map(Scalar.class::cast);
+    Optional<Scalar> script = input.apply("script");
+    if (script.isEmpty()
+        || !new ScriptCode(
+                script.get().text(),
+                input.apply("interpreter").map(Scalar::text),
+                input.apply("probe").map(Scalar::text),
+                List.of(),
+                List.of())
+            .needsStrictness()) {
+      return with;
+    }
+    List<Entry> inputs = new ArrayList<>(with.entries());
+    inputs.removeIf(
+        it -> it.name().equals("interpreter") && it.value() instanceof YamlNode.Nothing);
+    inputs.add(
+        new Entry(
+            replaced(script.get(), "interpreter"), replaced(script.get(), ScriptCode.STRICT)));
+    return new Mapping(with.place(), inputs);
+  }
+
   private static Entry escaped(Entry input) {
     if (LITERAL.contains(input.name()) && input.value() instanceof Scalar text) {
       return new Entry(input.key(), replaced(text, TemplateText.escape(text.text())));
@@ -75,7 +111,8 @@ public final class LiteralInputs {
   private static YamlFile withFiles(YamlFile file) {
     Problems problems = new Problems();
     problems.addAll(file.problems());
-    YamlFile read = rewritten(file, (with, input) -> fromFile(file, with, input, problems));
+    YamlFile read =
+        rewritten(file, with -> each(with, input -> fromFile(file, with, input, problems)));
     return new YamlFile(file.source(), read.root(), problems.sorted());
   }
 
@@ -126,12 +163,12 @@ public final class LiteralInputs {
     return scalar.rewritten(text, text);
   }
 
-  private static YamlFile rewritten(YamlFile file, BiFunction<Mapping, Entry, Entry> change) {
+  private static YamlFile rewritten(YamlFile file, UnaryOperator<Mapping> change) {
     boolean hasSteps = file.defines().isPresent() || file.is(FileKind.SKELETON);
     return hasSteps ? file.with(inStep(file.mapping().orElseThrow(), change)) : file;
   }
 
-  private static Mapping inStep(Mapping step, BiFunction<Mapping, Entry, Entry> change) {
+  private static Mapping inStep(Mapping step, UnaryOperator<Mapping> change) {
     boolean isScript =
         (step.entry("action").map(Entry::value).orElse(null) instanceof Scalar action
                 && ScriptRules.applyTo(action.text()))
@@ -141,10 +178,7 @@ public final class LiteralInputs {
       YamlNode value = entry.value();
       boolean isInputs = entry.name().equals("with") || ScriptRules.applyTo(entry.name());
       if (isScript && isInputs && value instanceof Mapping with) {
-        value =
-            new Mapping(
-                with.place(),
-                with.entries().stream().map(input -> change.apply(with, input)).toList());
+        value = change.apply(with);
       } else if (!DATA.contains(entry.name()) && !ShortForms.isAction(entry.name())) {
         value = below(value, change);
       }
@@ -153,7 +187,7 @@ public final class LiteralInputs {
     return new Mapping(step.place(), entries);
   }
 
-  private static YamlNode below(YamlNode node, BiFunction<Mapping, Entry, Entry> change) {
+  private static YamlNode below(YamlNode node, UnaryOperator<Mapping> change) {
     return switch (node) {
       case Mapping map -> inStep(map, change);
       case Listing list ->

@@ -50,6 +50,45 @@ final class ParameterValuesTest {
           .orElseThrow()
           .definition();
 
+  @ParameterizedTest
+  @CsvSource({
+    "postgres://shop:4711x@db.example/shop, the password of a URL",
+    "redis://:4711x@cache:6379, the password of a URL",
+    "jdbc:postgresql://db/shop?user=a&password=4711x, the password of a URL",
+    "-----BEGIN EC PRIVATE KEY----- 4711xAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA, a private key",
+    "Bearer ghp_4711xAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA, an access token"
+  })
+  void anUnmistakableSecretIsRefusedAndNotQuoted(String secret, String kind) {
+    Checked checked =
+        ParameterValues.check(RUNBOOK, Map.of("node", secret, "nodes", List.of("a", secret)));
+
+    assertThat(checked.complaints())
+        .hasSize(2)
+        .allSatisfy(it -> assertThat(it.text()).contains(kind, "secret:runner/NAME"));
+    assertThat(checked.toString()).doesNotContain("4711x");
+    assertThat(ParameterValues.secretsIn(Map.of("env", Map.of("A", secret)), List.of()).ok())
+        .isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "AKIAIOSFODNN7EXAMPLE",
+    "LTAI5tExampleExample1234",
+    "arn:aws:secretsmanager:ap-northeast-1:123456789012:secret:shop/db-password-AbCdEf",
+    "xoxb-token-of-the-bot-2",
+    "secret:runner/db-password",
+    "token:4711",
+    "ssh://git@example.com:22/shop.git",
+    "https://example.com:8443/users?mail=a@example.com",
+    "http://[::1]:8080/users/a@example.com",
+    "postgres://shop:${PASSWORD}@db/shop",
+    "postgres://shop:***@db/shop",
+    "-----BEGIN PUBLIC KEY----- AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
+  })
+  void anIdANameOrAReferenceIsNoSecret(String value) {
+    assertThat(ParameterValues.secretsIn(Map.of("key", value), List.of()).complaints()).isEmpty();
+  }
+
   @Test
   void defaultsAreFilledInAndTextFromACommandLineIsTyped() {
     Checked checked =

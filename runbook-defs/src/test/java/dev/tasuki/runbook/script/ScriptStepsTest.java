@@ -69,7 +69,7 @@ class ScriptStepsTest {
         "${params.dir}",
         "${limits.most}",
         "echo ${A:-${B}} $${C} $$${D} $$",
-        "${",
+        "echo '${'",
         "${}",
         "echo \"${#a[@]}\" '${' 日本語\n\tx\n"
       })

@@ -9,6 +9,7 @@ import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.ReviewRequest;
 import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.AnswerRecord;
@@ -112,6 +113,7 @@ public final class Decisions {
   public Answer command(Person person, String run, CommandRequest request) {
     try {
       checkClick(request.clickId());
+      var _ = ParameterValues.secretsIn(request.fields(), List.of()).valid();
       if (request.step().isEmpty() && request.wayOn() != WayOn.ABORT) {
         throw new RunbookException(
             RunbookError.USAGE_WRONG, Text.of("decision.needs-step", request.wayOn().word()));
@@ -161,6 +163,7 @@ public final class Decisions {
   public Answer answer(Person person, String run, AnswerRequest request) {
     try {
       checkClick(request.clickId());
+      var _ = ParameterValues.secretsIn(request.fields(), List.of()).valid();
       String firstRunId = present(person, allowed(person, Verb.COMMAND, run)).firstRunId();
       AnswerRecord record =
           new AnswerRecord(

@@ -260,6 +260,38 @@ final class UnattendedScriptsIT {
         .contains(sandbox.person(DemoPerson.HANAKO).slackUser());
   }
 
+  @Test
+  void checkListsAStandingApprovalThatTheNextVersionOutdates() throws IOException {
+    String id = granted("renewed", 1);
+    List<String> check = List.of("check", "--config", sandbox.configuration().toString());
+    Path file = runbooks.resolve("clean-up.yaml");
+    String granted = Files.readString(file);
+    assertThat(Cli.run(check).text()).doesNotContain(id);
+
+    Files.writeString(file, granted.replace("echo cleaned", "echo edited"));
+    String listed = Cli.run(check).text();
+    Files.writeString(file, granted);
+
+    assertThat(listed).contains("tasuki standing request " + id);
+  }
+
+  @Test
+  void aSecretIsRefusedInAStartAndARetryAndIsRecordedNowhere() throws Exception {
+    Cli taro = new Cli(sandbox, DemoPerson.TARO);
+    String given = "folder=postgres://shop:s3cr3t-4711@db/shop";
+    String run = alert("DiskFull", "leak");
+    var _ = atRest(run);
+
+    assertThat(
+            List.of(
+                taro.say("start", "clean-up", "--target", "prod-a", "-p", given),
+                taro.say("retry", run, "clean", "--input", given, "--reason", "again")))
+        .allSatisfy(
+            said -> assertThat(said).contains("the password of a URL").doesNotContain("s3cr3t"));
+    runs.abort(run);
+    assertThat(SecretSearch.places(sandbox).values()).noneMatch(it -> it.contains("s3cr3t"));
+  }
+
   /** A schedule fires once a minute at most, and the worker has to start twice more. */
   @OnlyInLongSuite
   @Test

@@ -36,6 +36,8 @@ enum Fault implements Deviation {
   /** A safe change takes two requests, and its target is paused between them. */
   PAUSED_MIDWAY,
   NOT_READY,
+  /** A probe script fails silently, as if the service that it asks were not up yet. */
+  PROBE_FAILS,
   /** The installation has no journal. */
   NO_JOURNAL,
   /** Loop items share activities, so that a fault of one call hits the others too. */

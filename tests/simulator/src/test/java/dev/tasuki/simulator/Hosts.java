@@ -142,7 +142,8 @@ final class Hosts {
         case "change" ->
             scene.targets.send(
                 request, () -> unused.get().ifPresent(it -> change(it, request, delivery, launch)));
-        case "check" -> unused.get().ifPresent(it -> it.state = Optional.of(probe(request)));
+        case "check" ->
+            unused.get().ifPresent(it -> it.state = Optional.of(probe(request, delivery)));
         default ->
             unused
                 .get()
@@ -170,12 +171,17 @@ final class Hosts {
       scene.clock.after(launch.timeLimit(), () -> script.end(new ScriptState.Stopped()));
     }
 
-    /** A probe that is never wrong. */
-    private ScriptState probe(Effect.Request request) {
+    /** A probe that may fail, but never states anything wrong. */
+    private ScriptState probe(Effect.Request request, Delivery delivery) {
+      String point = Delivery.point("", "script.run/probe fails", delivery.input);
+      if (scene.choices.at(point, 0.4, List.of(Fault.PROBE_FAILS)).isPresent()) {
+        scene.occurred(Fault.PROBE_FAILS, point);
+        return new ScriptState.Ended(1, "", false);
+      }
       List<Effect> found = scene.targets.like(request).toList();
       return found.size() == 1 && found.getFirst().whole
           ? new ScriptState.Ended(0, "receipt=" + found.getFirst().receipt, false)
-          : new ScriptState.Ended(found.isEmpty() ? 1 : 2, "", false);
+          : new ScriptState.Ended(0, found.isEmpty() ? "happened=false" : "happened=partly", false);
     }
 
     @Override

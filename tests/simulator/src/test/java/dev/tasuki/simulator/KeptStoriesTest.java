@@ -65,6 +65,7 @@ final class KeptStoriesTest {
           undo-of-tries-by-hand | raise a on, raise a by hand, raise a by hand, \
           report a on, lower a r3, report a on, lower a r2, report a on, lower a r1
           script-after-lost-history | send a on, close a on
+          probe-fails-after-a-reboot | refund a on
           dead-host | restart a on, restart c on
           list-too-long | ''
           """)

@@ -67,6 +67,30 @@ public final class OutputFile {
     return hasSecrets(declared) ? possibleSecrets : List.of();
   }
 
+  /** The secret outputs that the script has written. */
+  List<String> secrets() {
+    return texts.entrySet().stream()
+        .filter(it -> declared.containsKey(it.getKey()) && isSecret(declared.get(it.getKey())))
+        .map(Map.Entry::getValue)
+        .filter(text -> !text.isBlank())
+        .toList();
+  }
+
+  boolean isAsDeclared() {
+    try {
+      var _ = values(new SecretMask(List.of()), _ -> "");
+      return true;
+    } catch (RunbookException _) {
+      // The caller gets the reason when it asks for the values.
+      return false;
+    }
+  }
+
+  /** Empty if the output is missing, or the file is malformed. */
+  Optional<String> text(String name) {
+    return Optional.ofNullable(texts.get(name)).filter(_ -> problems.isEmpty());
+  }
+
   /** The paths of the file outputs that the script has written, by output. */
   SortedMap<String, String> paths() {
     return Maps.filterKeys(texts, name -> declared.containsKey(name) && isFile(declared.get(name)));

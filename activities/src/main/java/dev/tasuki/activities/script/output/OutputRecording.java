@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Records the output of one execution during one attempt, in constant memory. Every attempt gives
@@ -24,19 +25,23 @@ public final class OutputRecording implements AutoCloseable {
   private final Map<String, DeclaredOutput> declared;
   private final Function<ScriptLog, String> seal;
   private final Function<String, String> handOn;
+  private final Supplier<SecretMask> ofRun;
   private SecretMask mask;
+  private boolean hasNewOutput;
   private Optional<Withheld> withheld;
   private Optional<OutputFile> file = Optional.empty();
 
   OutputRecording(
       LogWriter log,
       SecretMask mask,
+      Supplier<SecretMask> ofRun,
       Optional<Withheld> withheld,
       Map<String, DeclaredOutput> declared,
       Function<ScriptLog, String> seal,
       Function<String, String> handOn) {
     this.log = log;
     this.mask = mask;
+    this.ofRun = ofRun;
     this.withheld = withheld;
     this.declared = declared;
     this.seal = seal;
@@ -57,6 +62,7 @@ public final class OutputRecording implements AutoCloseable {
    */
   public void accept(OutputChannel channel, long skipped, byte[] bytes) {
     (channel == OutputChannel.STDOUT ? stdout : stderr).accept(skipped, bytes);
+    hasNewOutput = true;
   }
 
   /** Shows users the lines so far. A store that fails does not disturb the script. */
@@ -69,13 +75,18 @@ public final class OutputRecording implements AutoCloseable {
    *
    * @param outputFile the content of {@code $TASUKI_OUTPUT}; if it is too large, more than {@link
    *     OutputFile#LARGEST_BYTES} of it
+   * @param succeeded whether its exit code means success
    */
-  public RecordedOutput finish(byte[] outputFile) {
+  public RecordedOutput finish(byte[] outputFile, boolean succeeded) {
     OutputFile parsed = new OutputFile(outputFile, declared);
     file = Optional.of(parsed);
     mask = mask.and(new SecretMask(parsed.possibleSecrets()));
-    if (outputFile.length <= OutputFile.LARGEST_BYTES) {
+    // A script that has failed may have printed a secret that it never came to write.
+    if (succeeded && parsed.isAsDeclared()) {
       withheld = withheld.filter(reason -> reason != Withheld.SECRET_OUTPUT);
+    } else {
+      // The scripts that follow must be masked for what it did write.
+      parsed.secrets().forEach(handOn::apply);
     }
     String evidence = seal.apply(release(true));
     boolean truncated = withheld.isPresent() || stdout.truncated() || stderr.truncated();
@@ -90,6 +101,11 @@ public final class OutputRecording implements AutoCloseable {
    */
   public SortedMap<String, Object> outputs() {
     return file.orElseThrow().values(mask, handOn);
+  }
+
+  /** One output after {@link #finish}, declared or not, and not masked. */
+  public Optional<String> written(String name) {
+    return file.orElseThrow().text(name);
   }
 
   /** The paths of the file outputs, by output, which {@link #outputs} leaves out. */
@@ -126,6 +142,11 @@ public final class OutputRecording implements AutoCloseable {
   }
 
   private ScriptLog release(boolean ended) {
+    // A step beside this one may have created a secret meanwhile.
+    if (hasNewOutput || ended) {
+      mask = mask.and(ofRun.get());
+      hasNewOutput = false;
+    }
     if (withheld.isEmpty()) {
       log.add(OutputChannel.STDOUT, stdout.release(mask, ended));
       log.add(OutputChannel.STDERR, stderr.release(mask, ended));

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.tasuki.activities.script.secret.HandedSecrets;
+import dev.tasuki.activities.script.secret.RunSecrets;
 import dev.tasuki.activities.script.secret.SecretMask;
 import dev.tasuki.activities.script.secret.StepSecrets;
 import dev.tasuki.activity.Attempt;
@@ -24,9 +25,11 @@ import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +44,7 @@ public final class ScriptRecorder {
   private final Optional<SharedStore> store;
   private final Journal journal;
   private final HandedSecrets handed;
+  private final RunSecrets ofRuns;
   private final InstantSource clock;
 
   /** The masks of the secrets that running scripts began with, which may be rotated meanwhile. */
@@ -56,6 +60,7 @@ public final class ScriptRecorder {
     this.store = store;
     this.journal = journal;
     this.handed = handed;
+    this.ofRuns = new RunSecrets(store, handed);
     this.clock = clock;
   }
 
@@ -72,14 +77,19 @@ public final class ScriptRecorder {
    * @param execution a name that stays the same after a lost worker, and differs each time that a
    *     script really runs
    * @param place the host, pod or Job, as users know it
+   * @param named reads the secrets that the run's definition and parameters name
    */
   public OutputRecording open(
       Attempt attempt,
       String execution,
       String place,
       StepSecrets secrets,
+      Supplier<Collection<String>> named,
       Map<String, DeclaredOutput> declared) {
     ActionCall call = attempt.call();
+    if (secrets.isComplete()) {
+      secrets.values().values().forEach(value -> ofRuns.note(value, Optional.empty(), attempt));
+    }
     Optional<ScriptLogs> logs =
         store.map(
             shared -> new ScriptLogs(shared, call.run().workflowId(), call.run().firstRunId()));
@@ -104,10 +114,17 @@ public final class ScriptRecorder {
     return new OutputRecording(
         new LogWriter(logs, log),
         first.map(secrets.mask()::and).orElse(secrets.mask()),
+        () -> ofRuns.mask(attempt, named),
         withheld(first.isPresent(), declared),
         declared,
         ended -> seal(ended, call),
-        value -> handed.store(value, attempt));
+        value -> handOn(value, attempt));
+  }
+
+  private String handOn(String value, Attempt attempt) {
+    String reference = handed.store(value, attempt);
+    ofRuns.note(value, Optional.of(reference), attempt);
+    return reference;
   }
 
   /**

@@ -124,7 +124,7 @@ public final class ScriptHandler<I extends Record & ScriptInput>
       session.start(
           ScriptHandle.of(attempt.call()),
           input.code().command(),
-          input.script(),
+          input.code().runnableScript(input.exitCodes()),
           execution(attempt).timeLeft());
     }
   }

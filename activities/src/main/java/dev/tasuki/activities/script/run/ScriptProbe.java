@@ -5,6 +5,7 @@ import dev.tasuki.activities.script.ScriptState;
 import dev.tasuki.activities.script.output.RecordedOutput;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
@@ -30,7 +31,7 @@ final class ScriptProbe {
     Optional<ProbeAnswer> found =
         session.attempt.call().group() == ActionCall.ANY_GROUP ? fromLeftovers() : Optional.empty();
     return found
-        .or(() -> session.input.probe().map(this::run))
+        .or(() -> session.input.code().runnableProbe().map(this::run))
         .orElseGet(() -> new ProbeAnswer.CannotTell(Text.of("execution.no-probe")));
   }
 
@@ -73,15 +74,22 @@ final class ScriptProbe {
   }
 
   private ProbeAnswer judge(ScriptState.Ended ended, ScriptWatch watch) {
-    RecordedOutput output = watch.finish(ended);
-    Text said =
-        ScriptWatch.withLastLines(Text.of("execution.probe-exit-code", ended.exitCode()), output);
-    // Python, Ruby and Node.js also exit with 1 if the probe itself crashes.
-    if (ended.exitCode() == 1 && output.stderr().isBlank() && !output.truncated()) {
-      return new ProbeAnswer.DidNotHappen(said);
-    }
+    RecordedOutput output = watch.finish(ended, ended.exitCode() == 0);
     if (ended.exitCode() != 0) {
-      return new ProbeAnswer.CannotTell(said);
+      return new ProbeAnswer.CannotTell(
+          ScriptWatch.withLastLines(Text.of("execution.probe-exit-code", ended.exitCode()), output)
+              .then(Text.of("execution.probe-failed")));
+    }
+    // A step may have declared an output of this name before it had a meaning.
+    Optional<String> stated =
+        watch
+            .written(RunScript.HAPPENED)
+            .filter(_ -> !session.input.outputs().containsKey(RunScript.HAPPENED));
+    if (stated.equals(Optional.of("false"))) {
+      return new ProbeAnswer.DidNotHappen(Text.of("execution.probe-denies"));
+    }
+    if (!stated.orElse("true").equals("true")) {
+      return new ProbeAnswer.CannotTell(Text.of("execution.probe-unsure"));
     }
     return watch.result(session.input.exitCodes().getFirst(), output)
             instanceof ExecutionReport.Succeeded it

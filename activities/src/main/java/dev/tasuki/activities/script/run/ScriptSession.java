@@ -18,6 +18,7 @@ import dev.tasuki.catalogue.script.ScriptInput;
 import dev.tasuki.configuration.runner.JobRunner;
 import dev.tasuki.configuration.runner.LocalRunner;
 import dev.tasuki.configuration.runner.PodRunner;
+import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.runner.RunnerGrant;
 import dev.tasuki.configuration.runner.SshRunner;
 import dev.tasuki.configuration.runner.SsmRunner;
@@ -25,17 +26,23 @@ import dev.tasuki.configuration.runner.UserSshRunner;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The script of one step at its place, for the length of one activity. */
 final class ScriptSession implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ScriptSession.class);
+
   /** The run stops a late script itself. The place does so a little later, if no worker came. */
   private static final Duration GRACE = Duration.ofSeconds(10);
 
@@ -214,8 +221,32 @@ final class ScriptSession implements AutoCloseable {
     return services
         .recorder()
         .open(
-            attempt, handle.reservation().name(), handle.place(), secrets, input.declaredOutputs())
+            attempt,
+            handle.reservation().name(),
+            handle.place(),
+            secrets,
+            this::secretsOfRun,
+            input.declaredOutputs())
         .decoding(charset());
+  }
+
+  /** One that this worker may not or cannot read is left to the notes of {@code RunSecrets}. */
+  private List<String> secretsOfRun() {
+    List<String> values = new ArrayList<>();
+    for (Map.Entry<String, String> named : attempt.proven().secrets().get()) {
+      try {
+        Runner runner = services.access().runner(named.getKey(), attempt);
+        values.addAll(
+            services
+                .secrets()
+                .resolve(Map.of("", named.getValue()), runner, attempt)
+                .values()
+                .values());
+      } catch (RuntimeException e) {
+        LOG.debug("{} is not read for masking: {}", named.getValue(), CauseText.of(e).english());
+      }
+    }
+    return values;
   }
 
   @Override

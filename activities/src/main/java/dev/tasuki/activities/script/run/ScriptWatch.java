@@ -96,8 +96,9 @@ final class ScriptWatch implements AutoCloseable {
       case ScriptState.Running _ -> new ExecutionReport.Running(pause);
       case ScriptState.NeverBegan _ -> new ExecutionReport.NeverBegan();
       case ScriptState.Ended ended -> {
-        RecordedOutput output = finish(ended);
-        yield session.input.exitCodes().contains((long) ended.exitCode())
+        boolean listed = session.input.exitCodes().contains((long) ended.exitCode());
+        RecordedOutput output = finish(ended, listed);
+        yield listed
             ? result(ended.exitCode(), output)
             : new ExecutionReport.Failed(
                 withLastLines(
@@ -134,11 +135,16 @@ final class ScriptWatch implements AutoCloseable {
         : Optional.empty();
   }
 
-  RecordedOutput finish(ScriptState.Ended ended) {
+  RecordedOutput finish(ScriptState.Ended ended, boolean succeeded) {
     byte[] file = ended.outputs().getBytes(StandardCharsets.UTF_8);
     // The recording knows a cut file by its size, and a place may have a lower limit than it has.
     return recording.finish(
-        ended.outputsCut() ? Arrays.copyOf(file, OutputFile.LARGEST_BYTES + 1) : file);
+        ended.outputsCut() ? Arrays.copyOf(file, OutputFile.LARGEST_BYTES + 1) : file, succeeded);
+  }
+
+  /** As {@link OutputRecording#written}. */
+  Optional<String> written(String output) {
+    return recording.written(output);
   }
 
   /** The result after {@link #finish}, or a failure if the outputs are not as declared. */

@@ -11,12 +11,15 @@ import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -42,6 +45,9 @@ public final class SecretMask {
 
   private final Set<String> forms = new HashSet<>();
 
+  /** Each recognises a value of this length that is not known itself. */
+  private final Map<Predicate<String>, Integer> unknown = new HashMap<>();
+
   public SecretMask(Collection<String> values) {
     for (String value : values) {
       add(value);
@@ -54,16 +60,44 @@ public final class SecretMask {
     SecretMask both = new SecretMask(List.of());
     both.forms.addAll(other.forms);
     both.forms.addAll(forms);
+    both.unknown.putAll(other.unknown);
+    both.unknown.putAll(unknown);
     return both;
+  }
+
+  /** A mask that also has the texts of this length that pass the test. */
+  SecretMask recognising(int length, Predicate<String> test) {
+    SecretMask one = new SecretMask(List.of());
+    one.unknown.put(test, length);
+    return and(one);
+  }
+
+  /** The lines of a value and of the credentials in it, as they are. */
+  static Stream<String> plainLines(String value) {
+    return Stream.concat(Stream.of(value), credentialsIn(value).stream())
+        .flatMap(String::lines)
+        .map(String::strip)
+        .filter(line -> line.length() >= SHORTEST_PIECE && !PEM_BOUNDARY.matcher(line).matches());
+  }
+
+  private List<String> recognisedIn(String text) {
+    return unknown.entrySet().stream()
+        .flatMap(it ->
+            IntStream.rangeClosed(0, text.length() - it.getValue())
+                .mapToObj(at -> text.substring(at, at + it.getValue()))
+                .filter(it.getKey()))
+        .distinct()
+        .toList();
   }
 
   /** The length of the longest text that it looks for. */
   public int longest() {
-    return forms.stream().mapToInt(String::length).max().orElse(0);
+    return Stream.concat(forms.stream().map(String::length), unknown.values().stream())
+        .reduce(0, Math::max);
   }
 
   public boolean isIn(String text) {
-    return forms.stream().anyMatch(text::contains);
+    return forms.stream().anyMatch(text::contains) || !recognisedIn(text).isEmpty();
   }
 
   public String over(String text) {
@@ -74,6 +108,7 @@ public final class SecretMask {
   public String over(String text, String mark) {
     SecretSpans spans = new SecretSpans(text);
     forms.forEach(spans::addExactly);
+    recognisedIn(text).forEach(spans::addExactly);
     return spans.replaced(0, text.length(), _ -> mark);
   }
 

@@ -2,6 +2,7 @@ package dev.tasuki.activities.script.output;
 
 import static dev.tasuki.runs.output.OutputChannel.STDERR;
 import static dev.tasuki.runs.output.OutputChannel.STDOUT;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -63,7 +65,7 @@ final class OutputRecordingTest {
       out.accept(STDOUT, 0, new byte[] {one});
       out.publish();
     }
-    RecordedOutput result = out.finish(NO_OUTPUTS);
+    RecordedOutput result = out.finish(NO_OUTPUTS, true);
 
     assertThat(result.stdout())
         .isEqualTo("a *** b\n-----BEGIN EC PRIVATE KEY-----\n***\n***\n***\n***\npassword=***\n完了");
@@ -89,7 +91,7 @@ final class OutputRecordingTest {
     OutputRecording out = open(ScriptRecorder.NONE, SECRET, Map.of());
     out.accept(STDOUT, 0, bytes);
     out.accept(STDERR, 0, "*** 完了… ***\n\n[...]\n\tpassword: ***".getBytes(UTF_8));
-    var _ = out.finish("stars=***\n".getBytes(UTF_8));
+    var _ = out.finish("stars=***\n".getBytes(UTF_8), true);
 
     assertThat(out.alterations(out.outputs())).isEqualTo(Alterations.at(List.of("stdout"), kind));
   }
@@ -97,7 +99,7 @@ final class OutputRecordingTest {
   @Test
   void aMaskedOutputIsRecordedAsAltered() {
     OutputRecording out = open(ScriptRecorder.NONE, SECRET, Map.of());
-    var _ = out.finish(("count=3\nlogin=" + SECRET).getBytes(UTF_8));
+    var _ = out.finish(("count=3\nlogin=" + SECRET).getBytes(UTF_8), true);
 
     assertThat(out.alterations(out.outputs()))
         .isEqualTo(Alterations.at(List.of("outputs", "login"), Alteration.Kind.MASKED));
@@ -108,7 +110,7 @@ final class OutputRecordingTest {
     OutputRecording out = open(ScriptRecorder.NONE, SECRET, Map.of());
     out.accept(STDOUT, 0, "order-10001\n".repeat(3000).getBytes(UTF_8));
 
-    assertThat(out.finish(NO_OUTPUTS).stdout().lines()).containsOnly("order-10001", "[...]");
+    assertThat(out.finish(NO_OUTPUTS, true).stdout().lines()).containsOnly("order-10001", "[...]");
   }
 
   @Test
@@ -120,7 +122,7 @@ final class OutputRecordingTest {
       out.accept(STDOUT, 0, Arrays.copyOf(all, cut));
       out.publish();
       out.accept(STDOUT, 1, Arrays.copyOfRange(all, cut + 1, all.length));
-      RecordedOutput result = out.finish(NO_OUTPUTS);
+      RecordedOutput result = out.finish(NO_OUTPUTS, true);
 
       assertThat(result.stdout())
           .startsWith("first\n")
@@ -140,7 +142,7 @@ final class OutputRecordingTest {
             + SECRET.replace("Wx", "\033[01;31mWx\033[m")
             + "\n10%\r20%\n");
     out.accept(STDERR, 0, new byte[] {'x', (byte) 0xff, 'y'});
-    RecordedOutput result = out.finish(NO_OUTPUTS);
+    RecordedOutput result = out.finish(NO_OUTPUTS, true);
 
     assertThat(result.stdout()).isEqualTo("a\tb ***\n10%\n20%\n");
     assertThat(result.lastLines()).isEqualTo("x\uFFFDy");
@@ -160,7 +162,7 @@ final class OutputRecordingTest {
     assertThat(thread.getCurrentThreadAllocatedBytes() - before).isLessThan(1_000_000);
     print(out, "last");
 
-    assertThat(out.finish(NO_OUTPUTS).stdout())
+    assertThat(out.finish(NO_OUTPUTS, true).stdout())
         .startsWith("first ")
         .contains("[...]")
         .endsWith("last")
@@ -182,7 +184,7 @@ final class OutputRecordingTest {
     OutputRecording next = open(worker(), SECRET, Map.of());
     next.accept(STDERR, 0, "warning\n".getBytes(UTF_8));
     print(next, "same\nsame\nend");
-    RecordedOutput result = next.finish(NO_OUTPUTS);
+    RecordedOutput result = next.finish(NO_OUTPUTS, true);
     print(lost, "me\n");
 
     assertThat(shown()).containsExactly("same", "warning", "same", "end");
@@ -202,23 +204,54 @@ final class OutputRecordingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "made=N3wValue\n",
-        "made=N3wValue\nmade=other\n",
-        "mad=N3wValue",
-        "made: N3wValue",
-        "made<<E0F\nN3wValueE0F\n"
-      })
+  @ValueSource(strings = {"made=N3wValue\n", "made=N3wValue\nmade=other\n"})
   void aScriptThatMakesASecretIsShownOnlyOnceTheSecretIsKnown(String file) throws IOException {
     OutputRecording out = open(worker(), SECRET, MAKES_SECRET);
     print(out, "+ x=N3wValue\n");
     assertThat(shown()).isEmpty();
     assertThat(log().withheld()).contains(ScriptLog.Withheld.SECRET_OUTPUT);
 
-    assertThat(out.finish(file.getBytes(UTF_8)).stdout()).isEqualTo("+ x=***\n");
+    assertThat(out.finish(file.getBytes(UTF_8), true).stdout()).isEqualTo("+ x=***\n");
     assertThat(shown()).containsExactly("+ x=***");
     assertThat(log().withheld()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', false", "made=other, false", "'', true", "mad=other, true", "made: other, true"})
+  void aFailedScriptThatWasToMakeASecretShowsNoLog(String file, boolean exitedWell)
+      throws IOException {
+    OutputRecording out = open(worker(), SECRET, MAKES_SECRET);
+    print(out, "+ x=N3wValue\n");
+
+    assertThat(out.finish(file.getBytes(UTF_8), exitedWell))
+        .isEqualTo(new RecordedOutput("", "", true, ""));
+    assertThat(shown()).isEmpty();
+    assertThat(log().withheld()).contains(ScriptLog.Withheld.SECRET_OUTPUT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anotherWorkerMasksWhatOtherScriptsOfTheRunHaveGotOrMade(boolean succeeded)
+      throws IOException {
+    OutputRecording beside =
+        worker()
+            .open(attempt, "two", "web-2", StepSecrets.NONE, () -> List.of("L4terStep"), Map.of());
+    print(beside, "first\n");
+    OutputRecording maker = open(worker(), "postgres://app:Pa55word@db", MAKES_SECRET);
+    var _ = maker.finish("made=N3wValue".getBytes(UTF_8), succeeded);
+    if (succeeded) {
+      var _ = maker.outputs();
+    }
+
+    print(beside, "a Pa55word b N3wValue c TjN3VmFsdWU= d L4terStep\n");
+
+    assertThat(beside.finish(NO_OUTPUTS, true).stdout())
+        .isEqualTo("first\na *** b *** c *** d ***\n");
+    try (Stream<Path> stored = Files.walk(folder)) {
+      assertThat(stored.filter(Files::isRegularFile))
+          .allSatisfy(
+              it -> assertThat(it).content(ISO_8859_1).doesNotContain("Pa55word", "N3wValue"));
+    }
   }
 
   @Test
@@ -229,7 +262,7 @@ final class OutputRecordingTest {
     OutputRecording other = open(worker(), "rotated", Map.of());
     print(other, SECRET + " rotated\n" + SECRET + "\n");
 
-    assertThat(other.finish(NO_OUTPUTS))
+    assertThat(other.finish(NO_OUTPUTS, true))
         .returns("", RecordedOutput::stdout)
         .returns(true, RecordedOutput::truncated);
     assertThat(shown()).containsExactly("*** ***");
@@ -242,7 +275,7 @@ final class OutputRecordingTest {
     OutputRecording out = open(worker(), SECRET, Map.of());
     print(out, "done\n");
 
-    assertThat(out.finish(NO_OUTPUTS)).isEqualTo(new RecordedOutput("done\n", "", false, ""));
+    assertThat(out.finish(NO_OUTPUTS, true)).isEqualTo(new RecordedOutput("done\n", "", false, ""));
   }
 
   private ScriptRecorder worker() {
@@ -262,6 +295,7 @@ final class OutputRecordingTest {
         "one",
         "web-1",
         new StepSecrets(Map.of("KEY", secret), Optional.empty()),
+        List::of,
         declared);
   }
 
@@ -288,6 +322,6 @@ final class OutputRecordingTest {
 
     out.accept(STDOUT, 0, ("表示 " + SECRET + "\n").getBytes(shiftJis));
 
-    assertThat(out.finish(NO_OUTPUTS).stdout()).isEqualTo("表示 ***\n");
+    assertThat(out.finish(NO_OUTPUTS, true).stdout()).isEqualTo("表示 ***\n");
   }
 }

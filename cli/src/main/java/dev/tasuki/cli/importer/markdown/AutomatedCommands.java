@@ -94,12 +94,17 @@ final class AutomatedCommands {
       return;
     }
     if (judged) {
-      head.addFirst(CUTS_PIPE.matcher(text).find() ? "set -e" : "set -eo pipefail");
+      head.addFirst("set -eo pipefail");
     } else if (!head.isEmpty()) {
       head.addFirst("set -e");
       head.add("set +e");
     }
-    head.add(text);
+    // Only the command that cuts its own pipe does without pipefail.
+    body.forEach(one ->
+        head.add(
+            judged && CUTS_PIPE.matcher(one).find()
+                ? "set +o pipefail\n" + one + "\nset -o pipefail"
+                : one));
     for (String name : computed) {
       if (history.isRead(name) || reads(document, name) > reads(origin.written(), name)) {
         head.add(output(name, text));

@@ -80,6 +80,10 @@ public final class SecretSpans {
     decoded.secret.stream().forEach(at -> secret.set(origins[at], origins[at + 1]));
   }
 
+  boolean any() {
+    return !secret.isEmpty();
+  }
+
   /** Whether a secret begins at this position, or includes it. */
   public boolean covers(int position) {
     return secret.get(position);

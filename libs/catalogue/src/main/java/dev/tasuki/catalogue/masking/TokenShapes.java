@@ -7,11 +7,11 @@ import java.util.stream.Collectors;
 /** Finds private keys, and the tokens whose issuers gave them a shape of their own. */
 public final class TokenShapes {
   /** Also matches a key whose end is cut off. */
-  private static final Pattern PRIVATE_KEY =
+  static final Pattern PRIVATE_KEY =
       Pattern.compile(
           "(?s)-----BEGIN [A-Z0-9 ]{0,30}PRIVATE KEY(?: BLOCK)?-----(?<secret>.*?(?:-----END [A-Z0-9 ]{0,40}-----|\\z))");
 
-  private static final Pattern TOKEN =
+  static final Pattern TOKEN =
       Pattern.compile(
           ResourceText.of(TokenShapes.class, "token-shapes.txt")
               .lines()

@@ -53,16 +53,21 @@ public final class UrlSecrets {
   private UrlSecrets() {}
 
   public static void find(SecretSpans spans) {
-    Matcher url = AFTER_SCHEME.matcher(spans.text());
-    boolean hasALogin = spans.text().contains("@");
-    while (hasALogin && url.find()) {
-      addLogin(spans, url.start("rest"), url.group("rest"));
-    }
+    findLogins(spans, true);
     FORMS.forEach(form -> form.find(spans));
   }
 
+  /** Finds the passwords of logins, and if asked to also the user names that may be tokens. */
+  static void findLogins(SecretSpans spans, boolean users) {
+    Matcher url = AFTER_SCHEME.matcher(spans.text());
+    boolean hasALogin = spans.text().contains("@");
+    while (hasALogin && url.find()) {
+      addLogin(spans, url.start("rest"), url.group("rest"), users);
+    }
+  }
+
   /** Passwords are often not encoded, so one may hold slashes and at signs. */
-  private static void addLogin(SecretSpans spans, int start, String rest) {
+  private static void addLogin(SecretSpans spans, int start, String rest, boolean users) {
     Matcher host = HOST.matcher(rest);
     if (!host.find()) {
       return;
@@ -70,10 +75,12 @@ public final class UrlSecrets {
     String login = rest.substring(0, host.start());
     int colon = login.indexOf(':');
     String user = colon < 0 ? login : login.substring(0, colon);
-    if (user.contains("/") || user.contains("?")) {
+    if (user.contains("/") || user.contains("?") || user.startsWith("[")) {
       return;
     }
-    if (user.length() >= TOKEN_AS_USER && user.matches("[A-Za-z0-9_]*[0-9][A-Za-z0-9_]*")) {
+    if (users
+        && user.length() >= TOKEN_AS_USER
+        && user.matches("[A-Za-z0-9_]*[0-9][A-Za-z0-9_]*")) {
       spans.add(start, start + user.length());
     }
     if (colon >= 0 && !PORT_AND_PATH.matcher(login.substring(colon + 1)).matches()) {

@@ -31,6 +31,9 @@ public final class RunScript {
   /** The input that waives the binding of the files that a script calls. */
   public static final String UNBOUND = "unbound";
 
+  /** The output in which a probe states whether the change has happened. */
+  public static final String HAPPENED = "happened";
+
   /** Approval fact: where the script runs. */
   public static final String PLACE = "place";
 
@@ -94,7 +97,7 @@ public final class RunScript {
           Optional<String> container,
       @Describe(
               value =
-                  "The program that gets the script's file, with its arguments. The default is the `#!` line, or else `sh`.",
+                  "The program that gets the script's file, with its arguments. The default is the `#!` line, or else `sh`, which then stops at the first failed command.",
               example = "python3")
           @Constant
           @Bounds(
@@ -143,7 +146,7 @@ public final class RunScript {
           List<Long> exitCodes,
       @Describe(
               value =
-                  "A script that runs if the outcome is unknown, and exits with 0 if the change happened or 1 if it did not. `probeFile` names a file instead.",
+                  "A script that runs if the outcome is unknown, and exits with 0 if the change happened. It writes the output `happened=false` if it did not. `probeFile` names a file instead.",
               example = "test -e /srv/app/migrated")
           @Constant
           @Bounds(max = "" + LONGEST)

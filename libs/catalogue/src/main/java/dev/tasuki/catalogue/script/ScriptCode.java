@@ -18,6 +18,12 @@ public record ScriptCode(
     Optional<String> probe,
     List<String> variables,
     List<String> secrets) {
+  /**
+   * The interpreter that a definition names for a {@link StrictScript}. It is filled in when a
+   * runbook is loaded, so digests cover it, and a run that began without it goes on without it.
+   */
+  public static final String STRICT = "strict-sh";
+
   public ScriptCode {
     variables = variables.stream().sorted().toList();
     secrets = secrets.stream().sorted().toList();
@@ -47,12 +53,43 @@ public record ScriptCode(
 
   /** The program and its arguments, to which the path of the script's file is appended. */
   public List<String> command() {
-    return words(interpreter.or(() -> shebang(script)).orElse("sh"));
+    return isStrict() ? List.of("sh") : words(interpreter.or(() -> shebang(script)).orElse("sh"));
   }
 
   /** The same for the probe, which is in the script's language unless it has a {@code #!} line. */
   public List<String> probeCommand() {
     return probe.flatMap(ScriptCode::shebang).map(ScriptCode::words).orElseGet(this::command);
+  }
+
+  public boolean isStrict() {
+    return interpreter.equals(Optional.of(STRICT));
+  }
+
+  /** Whether it names no interpreter, and would go on after a failed command if sh ran it. */
+  public boolean needsStrictness() {
+    return interpreter.isEmpty()
+        && shebang(script).isEmpty()
+        && (StrictScript.differs(script) || plainProbe().filter(StrictScript::differs).isPresent());
+  }
+
+  /** The same code as releases up to 0.6.0 have loaded it. */
+  public ScriptCode withoutStrictness() {
+    return isStrict() ? new ScriptCode(script, Optional.empty(), probe, variables, secrets) : this;
+  }
+
+  /** The probe, unless it names its own interpreter. */
+  public Optional<String> plainProbe() {
+    return probe.filter(text -> shebang(text).isEmpty());
+  }
+
+  /** The file that {@link #command} gets. */
+  public String runnableScript(List<Long> exitCodes) {
+    return isStrict() ? StrictScript.ofStep(script, exitCodes) : script;
+  }
+
+  /** The file that {@link #probeCommand} gets. */
+  public Optional<String> runnableProbe() {
+    return plainProbe().filter(_ -> isStrict()).map(StrictScript::ofProbe).or(() -> probe);
   }
 
   private static Optional<String> shebang(String text) {

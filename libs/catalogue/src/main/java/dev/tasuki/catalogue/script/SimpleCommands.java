@@ -2,6 +2,7 @@ package dev.tasuki.catalogue.script;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,7 +13,8 @@ final class SimpleCommands {
 
   private static final int DEEPEST = 20;
   private static final char END = '\0';
-  private static final Pattern REDIRECTION = Pattern.compile("<<[<-]?|[<>]&|>[>|]?|<");
+  private static final Pattern REDIRECTION = Pattern.compile("<<[<-]?|[<>]&|&?>[>|]?|<>?");
+  private static final Pattern SEPARATOR = Pattern.compile(";;&?|;&|&&|\\|\\||[;&|)\\n]");
 
   /** A command whose words have lost their quotes. A substitution stays in its word as written. */
   static final class Simple {
@@ -26,14 +28,38 @@ final class SimpleCommands {
 
     /** The commands of its subshells and substitutions, a list for each. */
     final List<List<Simple>> subshells = new ArrayList<>();
+
+    /** Its words and redirections, and the separator after it. */
+    private final List<Token> tokens = new ArrayList<>();
   }
 
-  private record AwaitedDocument(Simple command, String delimiter, boolean expands) {}
+  /**
+   * A piece of the script as it is written.
+   *
+   * @param nested its parentheses and backquotes, or those of its here-document. What is only a
+   *     variable's default is left out.
+   */
+  record Token(Kind kind, int from, int to, List<Nested> nested) {
+    enum Kind {
+      WORD,
+      REDIRECTION,
+      SEPARATOR,
+      /** The patterns of an arm of {@code case}, with the end of the arm before it. */
+      PATTERN
+    }
+  }
+
+  /** A subshell, or a substitution from its dollar sign on. */
+  record Nested(int from, int to, List<Token> tokens) {}
+
+  private record AwaitedDocument(
+      Simple command, List<Nested> nested, String delimiter, boolean expands, boolean indented) {}
 
   private final String text;
   private final List<AwaitedDocument> awaited = new ArrayList<>();
   private int at;
   private int depth;
+  private boolean unclear;
 
   private SimpleCommands(String text) {
     this.text = text;
@@ -41,6 +67,17 @@ final class SimpleCommands {
 
   static List<Simple> of(String script) {
     return new SimpleCommands(script).until(END);
+  }
+
+  /** The tokens of a script; empty if a quote or a bracket is not closed. */
+  static Optional<List<Token>> tokens(String script) {
+    SimpleCommands reader = new SimpleCommands(script);
+    List<Simple> commands = reader.until(END);
+    return reader.unclear ? Optional.empty() : Optional.of(tokens(commands));
+  }
+
+  private static List<Token> tokens(List<Simple> commands) {
+    return commands.stream().flatMap(command -> command.tokens.stream()).toList();
   }
 
   static boolean isCode(String file) {
@@ -51,26 +88,36 @@ final class SimpleCommands {
     List<Simple> commands = new ArrayList<>(List.of(new Simple()));
     while (at < text.length() && text.charAt(at) != closer) {
       Simple command = commands.getLast();
+      int from = at;
       char c = text.charAt(at);
+      List<Nested> nested = new ArrayList<>();
       Matcher redirection = REDIRECTION.matcher(text).region(at, text.length());
+      Matcher separator = SEPARATOR.matcher(text).region(at, text.length());
       if (c == '#') {
         at = next('\n');
       } else if (text.startsWith("\\\n", at)) {
         at += 2;
-      } else if (text.startsWith(";;", at) || opensCase(command)) {
+      } else if (opensCase(command) || text.startsWith(";;", at) || text.startsWith(";&", at)) {
+        at = separator.lookingAt() ? separator.end() : at;
         skipCasePattern();
+        command.tokens.add(new Token(Token.Kind.PATTERN, from, at, nested));
         commands.add(new Simple());
-      } else if (";&|)\n".indexOf(c) >= 0) {
-        commands.add(after(command));
-      } else if (Character.isWhitespace(c)) {
-        at++;
       } else if (redirection.lookingAt()) {
         at = redirection.end();
-        redirect(command, redirection.group(), closer);
+        redirect(command, nested, redirection.group(), closer);
+        command.tokens.add(new Token(Token.Kind.REDIRECTION, from, at, nested));
+      } else if (separator.lookingAt()) {
+        at = separator.end();
+        command.tokens.add(new Token(Token.Kind.SEPARATOR, from, at, nested));
+        commands.add(after(command, separator.group()));
+      } else if (c == ' ' || c == '\t') {
+        at++;
       } else {
-        command.words.add(word(command, closer));
+        command.words.add(word(command, nested, closer));
+        command.tokens.add(new Token(Token.Kind.WORD, from, at, nested));
       }
     }
+    unclear |= closer != END && at == text.length();
     at = Math.min(at + 1, text.length());
     return commands;
   }
@@ -79,21 +126,35 @@ final class SimpleCommands {
     int size = command.words.size();
     return size >= 3
         && command.words.get(size - 3).equals("case")
-        && command.words.getLast().equals("in");
+        && command.words.getLast().equals("in")
+        && (size == 3
+            || command.words.get(size - 4).matches("if|then|else|elif|while|until|do|!|.*\\{"));
   }
 
   private void skipCasePattern() {
-    int last = text.indexOf("esac", at);
-    at = Math.min(next(')') + 1, last < 0 ? text.length() : last);
+    while (at < text.length() && !text.substring(at, next('\n')).matches("esac(\\W.*)?")) {
+      char c = text.charAt(at);
+      if (c == '#') {
+        at = next('\n');
+      } else if (" \t\n()|;&<>".indexOf(c) < 0) {
+        var _ = word(new Simple(), new ArrayList<>(), END);
+      } else {
+        at++;
+        if (c == ')') {
+          return;
+        } else if (c == '\n') {
+          readHereDocuments();
+        }
+      }
+    }
   }
 
-  /** Reads the separator after a command, and begins the next command. */
-  private Simple after(Simple command) {
+  /** Begins the command after a separator. */
+  private Simple after(Simple command, String separator) {
     Simple following = new Simple();
-    char separator = text.charAt(at++);
-    if (separator == '\n') {
+    if (separator.equals("\n")) {
       readHereDocuments();
-    } else if (separator == '|' && !command.words.isEmpty()) {
+    } else if (separator.equals("|") && !command.words.isEmpty()) {
       boolean prints = command.words.getFirst().matches("cat|envsubst");
       boolean downloads = command.words.getFirst().matches("curl|wget");
       command.words.stream()
@@ -105,67 +166,119 @@ final class SimpleCommands {
     return following;
   }
 
-  private void redirect(Simple command, String operator, char closer) {
-    while (text.startsWith(" ", at)) {
+  private void redirect(Simple command, List<Nested> nested, String operator, char closer) {
+    while (text.startsWith(" ", at) || text.startsWith("\t", at)) {
       at++;
     }
     int from = at;
-    String target = word(command, closer);
+    String target = word(command, nested, closer);
     if (operator.equals("<")) {
       command.inputs.add(target);
-    } else if (operator.equals(">")) {
+    } else if (operator.matches("&?>")) {
       command.outputs.add(target);
     } else if (operator.equals("<<<")) {
       command.hereDocument.append(target);
     } else if (operator.matches("<<-?")) {
-      awaited.add(new AwaitedDocument(command, target, text.startsWith(target, from)));
+      boolean expands = text.substring(from, at).equals(target);
+      awaited.add(new AwaitedDocument(command, nested, target, expands, operator.endsWith("-")));
     }
   }
 
   private void readHereDocuments() {
-    for (AwaitedDocument document : awaited) {
+    List<AwaitedDocument> documents = List.copyOf(awaited);
+    awaited.clear();
+    for (AwaitedDocument document : documents) {
       while (at < text.length()) {
+        int from = at;
         String line = through('\n');
-        if (line.strip().equals(document.delimiter())) {
+        if ((document.indented() ? line.replaceFirst("^\t+", "") : line)
+            .equals(document.delimiter())) {
           break;
         }
-        document.command().hereDocument.append(line).append('\n');
-        if (document.expands() && depth < DEEPEST) {
-          var _ = new SimpleCommands('"' + line.replace("\"", "")).word(document.command(), END);
+        if (document.expands()) {
+          at = from;
+          readSubstitutionsOfLine(document);
+        }
+        document.command().hereDocument.append(text, from, at);
+      }
+    }
+  }
+
+  private void readSubstitutionsOfLine(AwaitedDocument document) {
+    while (at < text.length()) {
+      if (text.startsWith("${", at)) {
+        var _ = word(document.command(), document.nested(), '}', true);
+      } else if (!opensSubshell(document.command(), document.nested(), false)) {
+        char c = text.charAt(at);
+        at = Math.min(at + (c == '\\' ? 2 : 1), text.length());
+        if (c == '\n') {
+          return;
         }
       }
     }
-    awaited.clear();
   }
 
-  private String word(Simple command, char closer) {
+  private String word(Simple command, List<Nested> nested, char closer) {
+    return word(command, nested, closer, false);
+  }
+
+  /** In a here-document, it reads only one variable with its braces. */
+  private String word(Simple command, List<Nested> nested, char closer, boolean inDocument) {
     StringBuilder word = new StringBuilder();
-    boolean quoted = false;
+    boolean quoted = inDocument;
+    boolean bracesQuoted = false;
+    int braces = 0;
     while (at < text.length()) {
       int from = at;
       char c = text.charAt(at);
-      if (!quoted && (c == closer || Character.isWhitespace(c) || ";&|)<>".indexOf(c) >= 0)) {
-        break;
+      boolean bare = !quoted && braces == 0;
+      if ((bare && (c == closer || " \t\n;&|)<>".indexOf(c) >= 0))
+          || (inDocument && braces == 0 && !word.isEmpty())) {
+        return word.toString();
+      }
+      if (opensSubshell(command, braces == 0 ? nested : new ArrayList<>(), bare)) {
+        word.append(text, from, at);
+        continue;
       }
       at++;
       if (c == '"') {
         quoted = !quoted;
-      } else if (c == '\'' && !quoted) {
+      } else if (c == '\'' && !quoted && !(braces > 0 && bracesQuoted)) {
+        unclear |= text.indexOf('\'', at) < 0;
         word.append(through('\''));
       } else if (c == '\\' && at < text.length()) {
         word.append(text.charAt(at++));
-      } else if (depth < DEEPEST
-          && (c == '`' || (c == '(' && (!quoted || text.startsWith("$", from - 1))))) {
-        subshell(command, c == '`' ? '`' : ')');
-        word.append(text, from, at);
       } else {
+        if (text.startsWith("${", from)) {
+          bracesQuoted = braces++ == 0 ? quoted : bracesQuoted;
+        } else if (c == '}' && braces > 0) {
+          braces--;
+        }
         word.append(c);
       }
     }
+    unclear |= (quoted && !inDocument) || braces > 0;
     return word.toString();
   }
 
-  private void subshell(Simple command, char closer) {
+  /** Reads the substitution that begins here, if any, or the parentheses outside quotes. */
+  private boolean opensSubshell(Simple command, List<Nested> nested, boolean bare) {
+    int from = at;
+    char c = text.charAt(at);
+    if (c != '`' && !text.startsWith("$(", at) && !(bare && c == '(')) {
+      return false;
+    }
+    if (depth == DEEPEST) {
+      unclear = true;
+      return false;
+    }
+    at += c == '$' ? 2 : 1;
+    List<Simple> inside = subshell(command, c == '`' ? '`' : ')');
+    nested.add(new Nested(from, at, tokens(inside)));
+    return true;
+  }
+
+  private List<Simple> subshell(Simple command, char closer) {
     boolean arithmeticOrArray = text.startsWith("((", at - 1) || text.startsWith("=(", at - 2);
     int documents = awaited.size();
     depth++;
@@ -177,6 +290,7 @@ final class SimpleCommands {
       // There, << is a shift.
       awaited.subList(documents, awaited.size()).clear();
     }
+    return inside;
   }
 
   /** Returns the text before the next such character, and moves past it. */

@@ -3,6 +3,7 @@ package dev.tasuki.runbook.check.input;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptCode;
 import dev.tasuki.catalogue.script.ScriptRules;
+import dev.tasuki.catalogue.script.StrictScript;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
@@ -64,6 +65,16 @@ public final class ScriptsFit implements Rule {
             why -> subject.error(RunbookError.INPUT_INVALID, place.apply(List.of("probe")), why));
   }
 
+  private static void followable(
+      Subject subject, String input, String text, Function<List<String>, Place> place) {
+    if (!StrictScript.canFollow(text)) {
+      subject.error(
+          RunbookError.INPUT_INVALID,
+          place.apply(List.of(input)),
+          Text.of("script-step.unclear", input));
+    }
+  }
+
   private static void inputs(Subject subject, Step.Action step, Map<String, Object> with) {
     Function<List<String>, Place> place =
         path ->
@@ -74,7 +85,22 @@ public final class ScriptsFit implements Rule {
     for (ScriptRules.Violation violation : ScriptRules.violations(with)) {
       subject.error(RunbookError.INPUT_INVALID, place.apply(violation.path()), violation.message());
     }
-    WrittenScript.of(step.action(), with).ifPresent(code -> lineEnds(subject, code, place));
+    WrittenScript.of(step.action(), with)
+        .ifPresent(code -> {
+          lineEnds(subject, code, place);
+          if (code.probe().isPresent()
+              && with.get("outputs") instanceof Map<?, ?> outputs
+              && outputs.containsKey(RunScript.HAPPENED)) {
+            subject.error(
+                RunbookError.INPUT_INVALID,
+                place.apply(List.of("outputs")),
+                Text.of("script-step.output.of-probe"));
+          }
+          if (code.isStrict()) {
+            followable(subject, "script", code.script(), place);
+            code.plainProbe().ifPresent(probe -> followable(subject, "probe", probe, place));
+          }
+        });
     for (String input : List.of("env", "secrets", RunScript.FILES)) {
       if (with.get(input) instanceof String text && ValueParser.isTemplate(text)) {
         subject.error(

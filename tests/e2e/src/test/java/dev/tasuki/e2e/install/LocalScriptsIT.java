@@ -8,6 +8,7 @@ import dev.tasuki.processes.Await;
 import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,6 +120,28 @@ final class LocalScriptsIT {
 
     assertThat(aborted.code()).as(aborted.text()).isOne();
     assertThat(lines()).as(aborted.text()).containsExactly("hello", "undone");
+  }
+
+  @Test
+  void carelessScriptsLoseNothingRepeatNothingAndShowNoSecret() throws IOException {
+    Files.writeString(
+        folder.resolve("append.yaml"),
+        ResourceText.of(LocalScriptsIT.class, "/dev/tasuki/e2e/script/careless.yaml"));
+    var _ = shell("mkdir exports; echo was s3cr3t-value >old-settings; echo s3cr3t-key >new-key");
+
+    ProgramOutput refused = job("-p", "word=postgres://shop:s3cr3t-4711@db.example/shop");
+    ProgramOutput held = job("--approve", found("--approve (\\w+)", job()));
+
+    assertThat(refused.text())
+        .contains("the password of a URL", "secret:runner/NAME")
+        .doesNotContain("s3cr3t");
+    assertThat(held.code()).as(held.text()).isEqualTo(4);
+    assertThat(held.text())
+        .contains("was ***", "now ***", "line 1 failed", "the probe script ended with exit code 1")
+        .doesNotContain("s3cr3t");
+    assertThat(folder.resolve("exports")).exists();
+    assertThat(lines()).containsExactly("refunded");
+    assertThat(shell("grep -rl s3cr3t state || true")).isBlank();
   }
 
   private void approveAndKillDuringTheScript() throws IOException {

@@ -3,6 +3,7 @@ package dev.tasuki.workflows.interpreter.attempts;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.Repeat;
+import dev.tasuki.catalogue.probe.ProbeFailure;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ActionPhase;
@@ -153,11 +154,14 @@ final class LostAttempts {
       Object result = Values.fromJson(answer.output(), facts.output());
       boolean happened =
           Expressions.test(probe.happened(), run.scope.of(node).with("result", result));
+      Optional<String> failure = ProbeFailure.of(probe.action(), answer.output());
       if (happened) {
         results.answered(node, new ActionAnswer(new TreeMap<>(), true));
         // The runbook's probe does not recover the output.
         run.step(node).tries.keepForUndo(Optional.empty());
         run.undoValues.confirmedWith(node, new TreeSet<>());
+      } else if (failure.isPresent() && run.memory.follows(RuleChange.FAILED_PROBE_ASKS)) {
+        askWhatHappened(node, Text.of("lost-attempt.probe-failed", Text.literal(failure.get())));
       } else {
         didNotHappen(node, Text.of("part.does-not-hold", probe.happened().text()));
       }

@@ -164,7 +164,9 @@ public enum RuleChange {
   /** A request also binds the places and files of cleanups, and of steps without a preview. */
   EVERY_STEP_IS_BOUND(11),
   /** Before, a {@code finally} silently kept an input that a responder had replaced in a change. */
-  FINALLY_FITS_ITS_CHANGES(11);
+  FINALLY_FITS_ITS_CHANGES(11),
+  /** Before, a step was repeated if its own probe, such as {@code http.probe}, got no answer. */
+  FAILED_PROBE_ASKS(11);
 
   /** The change id under which a history records the rules of its run. */
   public static final String MARKER = "tasuki-semantics";

@@ -84,7 +84,11 @@ public record ScriptCard(String title, List<Listing> listings) {
   private static ScriptCard card(List<ShownScript> steps, Locale language) {
     ScriptCode code = code(steps.getFirst());
     Map<Text, String> texts = new LinkedHashMap<>();
-    texts.put(Text.of("asked.script.text", command(code.command())), code.script());
+    texts.put(
+        code.isStrict()
+            ? Text.of("asked.script.strict")
+            : Text.of("asked.script.text", command(code.command())),
+        code.script());
     code.probe()
         .ifPresent(
             probe -> texts.put(Text.of("asked.script.probe", command(code.probeCommand())), probe));
