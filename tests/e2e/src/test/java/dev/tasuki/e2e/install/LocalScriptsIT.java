@@ -131,12 +131,17 @@ final class LocalScriptsIT {
 
     ProgramOutput refused = job("-p", "word=postgres://shop:s3cr3t-4711@db.example/shop");
     ProgramOutput held = job("--approve", found("--approve (\\w+)", job()));
+    StringBuilder shown = new StringBuilder(held.text());
+    for (String failed : List.of("traced", "archive")) {
+      held = job("--answer", found("--answer (\\w+)=skip", held) + "=skip", "--reason", failed);
+      shown.append(held.text());
+    }
 
     assertThat(refused.text())
         .contains("the password of a URL", "secret:runner/NAME")
         .doesNotContain("s3cr3t");
     assertThat(held.code()).as(held.text()).isEqualTo(4);
-    assertThat(held.text())
+    assertThat(shown.toString())
         .contains("was ***", "now ***", "line 1 failed", "the probe script ended with exit code 1")
         .doesNotContain("s3cr3t");
     assertThat(folder.resolve("exports")).exists();

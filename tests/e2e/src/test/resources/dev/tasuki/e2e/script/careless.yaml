@@ -16,7 +16,6 @@ steps:
       - id: show
         script.read: sed 's/^/now /' settings
       - id: traced
-        on-failure: continue
         script.run: |
           set -eux
           new=$(cat new-key)
@@ -25,7 +24,6 @@ steps:
         with: { outputs: { key: secret } }
         undo: { none: An unused key does no harm. }
       - id: archive
-        on-failure: continue
         script.run: |
           tar cf - exports missing | gzip > exports.tgz
           rm -r exports
