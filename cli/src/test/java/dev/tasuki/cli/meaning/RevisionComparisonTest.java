@@ -204,7 +204,7 @@ final class RevisionComparisonTest {
     edit(
         "scripts/prune.sh",
         "set -eu",
-        "set -eu\n```\n````\n# <img src=x> [a](https://example.com)\n\u001b[2J");
+        "set -eu\n: '\n```\n````\n'\n# <img src=x> [a](https://example.com)\n\u001b[2J");
     edit("tidy.yaml", "Tidy up?", "</pre>\\n\\n# No change");
 
     String markdown = diff("main", "--markdown").out;

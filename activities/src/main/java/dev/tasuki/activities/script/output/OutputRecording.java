@@ -86,7 +86,9 @@ public final class OutputRecording implements AutoCloseable {
       withheld = withheld.filter(reason -> reason != Withheld.SECRET_OUTPUT);
     } else {
       // The scripts that follow must be masked for what it did write.
-      parsed.secrets().forEach(handOn::apply);
+      for (String secret : parsed.secrets()) {
+        var _ = handOn.apply(secret);
+      }
     }
     String evidence = seal.apply(release(true));
     boolean truncated = withheld.isPresent() || stdout.truncated() || stderr.truncated();

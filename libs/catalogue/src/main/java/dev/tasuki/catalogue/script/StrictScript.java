@@ -162,7 +162,7 @@ public final class StrictScript {
     boolean stops = options.stops();
     boolean returns = inFunction;
     last.add(() -> check(parts, joints, stops, returns));
-    return last;
+    return List.copyOf(last);
   }
 
   private void check(List<Part> parts, List<Span> joints, boolean stops, boolean returns) {

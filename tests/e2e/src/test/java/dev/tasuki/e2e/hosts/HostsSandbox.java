@@ -74,7 +74,7 @@ final class HostsSandbox implements AutoCloseable {
     String append = ResourceText.of(HostsSandbox.class, "append-line.yaml");
     String probe =
         """
-              probe: test -s "$FILE" && { echo user=app; echo length=0; } >>"$TASUKI_OUTPUT"
+              probe: if test -s "$FILE"; then echo user=app; echo length=0; else echo happened=false; fi >>"$TASUKI_OUTPUT"
         """;
     Map<String, String> texts =
         Map.of(

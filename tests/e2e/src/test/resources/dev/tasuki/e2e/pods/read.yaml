@@ -10,7 +10,7 @@ steps:
       runner: RUNNER
       script: |
         id -u
-        cut -d . -f 2 /var/run/secrets/kubernetes.io/serviceaccount/token | base64 -d | grep -o 'ops:[a-z]*'
-        for folder in / /ledger "$HOME"; do touch "$folder/read" && echo "$folder"; done
+        cut -d . -f 2 /var/run/secrets/kubernetes.io/serviceaccount/token | { base64 -d || true; } | grep -o 'ops:[a-z]*'
+        for folder in / /ledger "$HOME"; do if touch "$folder/read"; then echo "$folder"; fi; done
 outputs:
   stdout: steps.look.stdout
