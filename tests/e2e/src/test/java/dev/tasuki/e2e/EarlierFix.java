@@ -5,6 +5,7 @@ import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.workflows.run.RunTags;
 import dev.tasuki.workflows.run.memo.RunMemo;
 import io.temporal.api.common.v1.SearchAttributes;
+import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.workflowservice.v1.StartWorkflowExecutionRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
@@ -31,11 +32,10 @@ final class EarlierFix {
           WorkflowClient.newInstance(
               temporal,
               WorkflowClientOptions.newBuilder().setNamespace(sandbox.namespace()).build());
+      // A value that is encrypted for one run cannot be read as another's.
       var started =
-          client
-              .fetchHistory(fix)
-              .getEvents()
-              .getFirst()
+          ClearText.of(sandbox.configuration())
+              .in(HistoryEvent.class, client.fetchHistory(fix).getEvents().getFirst())
               .getWorkflowExecutionStartedEventAttributes();
       List<String> tags = List.of("requester:alert:main", "mode:execute", "rules:8");
       var _ =
