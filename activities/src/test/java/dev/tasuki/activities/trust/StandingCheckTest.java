@@ -1,5 +1,6 @@
 package dev.tasuki.activities.trust;
 
+import dev.tasuki.protocol.journal.SignedEntries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -316,6 +317,70 @@ final class StandingCheckTest {
   }
 
   @Test
+  void aRunFromBeforeProofsWereRequiredAsks() {
+    installation.protectedFrom = now.plusSeconds(1);
+
+    assertThat(claim(false).proof()).isEmpty();
+  }
+
+  @Test
+  void aRevocationThatTemporalHasLostStillCounts() {
+    SignedEntries.sent(decision(Forgery.TARO, false, Forgery.KEYS), Forgery.KEYS.verifier())
+        .ifPresent(journal::append);
+
+    assertThat(claim(false).why().getFirst().english()).contains("It was revoked");
+  }
+
+  @Test
+  void aUseCoversOnlyItsOwnRequestItsOwnTermsAndItsOwnRevision() {
+    StandingProof proof = claim(false).proof().orElseThrow();
+    assertThatThrownBy(() -> change(new StandingProof(proof.request(), List.of())))
+        .hasMessageContaining("no valid grant");
+
+    StandingRecord other =
+        new StandingRecord(request.id(), request.terms(), Forgery.REQUESTER, "other", now, Optional.empty());
+    assertThatThrownBy(() ->
+            change(
+                new StandingProof(
+                    Forgery.KEYS.signer().sign(other),
+                    List.of(decision(other, Forgery.HANAKO, true, Forgery.KEYS)))))
+        .hasMessageContaining("current uses");
+
+    run.deferred.put("more", "${params.more}");
+    assertThatThrownBy(() -> change(proof)).hasMessageContaining("current uses");
+    run.deferred.remove("more");
+
+    installation.apply(new StandingEvent.Suspended(request.id(), 1, Text.literal("a run failed")));
+    installation.apply(
+        new StandingEvent.Decided(
+            Forgery.KEYS
+                .signer()
+                .sign(new GrantRecord(request.id(), request.digest(), 2, true, Forgery.HANAKO, "", now))));
+    now = now.plusSeconds(2);
+    assertThatThrownBy(() -> change(proof)).hasMessageContaining("current uses");
+  }
+
+  @Test
+  void aRunKeepsToTheApprovalThatItHasBegunWith() {
+    assertThat(claim(false).proof()).isPresent();
+
+    decide(later("sa-2", new ValueBound.Anything(), Optional.of("sa-1")), Forgery.HANAKO, true);
+
+    assertThat(claim(false).proof()).as("or its count of objects would begin anew").isEmpty();
+  }
+
+  @Test
+  void aReadingDoesNotOutliveTheApproval() {
+    StandingProof proof = claim(false).proof().orElseThrow();
+    now = request.terms().until().minusSeconds(1);
+    trust.checkBeforeSending(call(proof));
+
+    now = request.terms().until();
+
+    assertThatThrownBy(() -> trust.checkBeforeSending(call(proof))).hasMessageContaining("expired");
+  }
+
+  @Test
   void aRunThatWasTerminatedSuspendsIt() {
     installation.apply(
         new StandingEvent.Used(request.id(), 1, new RootRun("gone", "1"), "gone", "", List.of()));
@@ -410,6 +475,7 @@ final class StandingCheckTest {
     final GatePolicy oneOfSre =
         new GatePolicy(List.of(List.of("@sre")), Duration.ofHours(1), Duration.ofHours(1));
     Instant setBack = Instant.EPOCH;
+    Instant protectedFrom = Instant.EPOCH;
     Optional<RunView> everyRun = Optional.empty();
     private StandingBoard board = StandingBoard.EMPTY;
 
@@ -441,8 +507,7 @@ final class StandingCheckTest {
     }
 
     @Override
-    public Optional<Instant> protectedFrom() {
-      return Optional.of(Instant.EPOCH);
+    public Optional<Instant> protectedFrom() { return Optional.of(protectedFrom);
     }
 
     @Override

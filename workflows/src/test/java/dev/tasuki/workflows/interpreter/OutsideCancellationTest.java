@@ -47,6 +47,9 @@ final class OutsideCancellationTest {
     assertThat(world.view().progress().notes()).anyMatch(it -> it.contains("tctl@night"));
     assertThat(pauses(world)).containsExactly(true);
     world.refused(world.order(WayOn.SKIP, ASKED, false), RunbookError.NOT_HELD);
+    world.refused(
+        Copy.of(world.order(WayOn.RETRY, ASKED, false)).with("revision", 2).result(),
+        RunbookError.NOT_HELD);
   }
 
   @Test

@@ -150,6 +150,14 @@ public final class SampleRunbooks {
     return all;
   }
 
+  /** A runbook in which {@code cordon} has this inverse, and {@code uncordon} this risk. */
+  static PinnedRunbook withInverse(Inverse inverse, Risk risk, Step... steps) {
+    SortedMap<String, ActionFacts> all = catalogue();
+    put(all, facts("cordon", Risk.REVERSIBLE, Repeat.SAFE, inverse));
+    put(all, facts("uncordon", risk, Repeat.SAFE, new Inverse.NotNeeded("nothing remains")));
+    return new PinnedRunbook(of(steps).definition(), all);
+  }
+
   private static void put(SortedMap<String, ActionFacts> all, ActionFacts facts) {
     all.put(facts.name(), facts);
   }

@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.interpreter;
 
+import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.gatedGroup;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -81,6 +82,25 @@ final class StandingGateTest {
   @Test
   void aRunThatNeedsNobodyAsksNobody() {
     covered(around(action("check", "look"))).hasRan("a", "b").ended(RunState.DONE);
+  }
+
+  @Test
+  void aPassThatHasOnlyLapsedIsClaimedAgainAndAnyOtherGoesToApprovers() {
+    World lapsed = covered(around(action("check", "look")).hangs("look"));
+    lapsed.hangs(ActivityNames.STANDING_CLAIM).later(Duration.ofMinutes(90)).ends("look");
+    assertThat(lapsed.silent).map(RunOrder.Call::activity).containsExactly(ActivityNames.STANDING_CLAIM);
+
+    World changed = around(action("check", "look")).fails("drain", RunbookError.APPROVAL_STALE);
+    covered(changed).hangs(ActivityNames.STANDING_CLAIM).askedAt("act", 2);
+    assertThat(changed.made).filteredOn(it -> it.activity().equals(ActivityNames.STANDING_CLAIM)).hasSize(1);
+  }
+
+  @Test
+  void anApprovalOfAPersonThatHasLapsedIsNotReplacedByAStandingOne() {
+    World world = around(action("check", "look")).hangs("look").go();
+    world.endsWith(ActivityNames.STANDING_CLAIM, new StandingClaim.Verdict(Optional.empty(), List.of()));
+
+    world.approve(World.HANAKO).hangs(ActivityNames.STANDING_CLAIM).later(Duration.ofMinutes(90)).ends("look").askedAt("act", 2);
   }
 
   @Test

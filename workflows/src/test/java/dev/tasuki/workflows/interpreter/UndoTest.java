@@ -1,5 +1,10 @@
 package dev.tasuki.workflows.interpreter;
 
+import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.catalogue.Inverse;
+import java.util.Map;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.protocol.pause.Standstill;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.check;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.finish;
@@ -59,6 +64,60 @@ final class UndoTest {
         .isEqualTo(RunbookError.UNDO_ASKED.id());
     world.pass(Duration.ofDays(3)).hasRan("a", "k", "c");
     world.retry("k/undo").hasRan("a", "k", "c", "k/undo", "a/undo").ended(RunState.FAILED);
+  }
+
+  @Test
+  void aDangerousInverseWaitsForAnOrderToo() {
+    World.of(
+            SampleRunbooks.withInverse(
+                new Inverse.ByAction("uncordon", new TreeMap<>()), Risk.DANGEROUS, A, BROKEN))
+        .fails("tokened", RunbookError.TARGET_DENIED)
+        .go()
+        .hasRan("a", "c")
+        .heldAt("a/undo", "retry", "abort");
+  }
+
+  @Test
+  void anInverseAsksForAnOutputThatItsChangeNeverGave() {
+    Inverse needsOutput =
+        new Inverse.ByAction(
+            "uncordon", new TreeMap<>(), new TreeMap<>(), false, new TreeMap<>(Map.of("to", "previous")));
+
+    World world =
+        World.of(SampleRunbooks.withInverse(needsOutput, Risk.REVERSIBLE, A))
+            .switchedOff("cordon", new Standstill(7, true))
+            .go()
+            .abort("", true)
+            .hasRan("a");
+
+    assertThat(world.view().open().held())
+        .map(HeldStep::code)
+        .containsExactly(RunbookError.UNDO_VALUES_UNKNOWN.id());
+    world.send(world.order(WayOn.RETRY, "a/undo", new TreeMap<>(Map.of("to", "x")), ""));
+    assertThat(world.lastCall("uncordon").input()).containsEntry("to", "x");
+  }
+
+  @Test
+  void noUndoIsEvenPreparedWhileTheRunIsPaused() {
+    World world = World.of(A, SampleRunbooks.gated(B)).go().turn(true).abort("", true).hasRan("a");
+
+    assertThat(world.view().changes()).extracting(RunChange::undo).containsExactly(UndoState.REGISTERED);
+    world.turn(false).hasRan("a", "a/undo").ended(RunState.ABORTED);
+  }
+
+  @Test
+  void anUndoThatWouldMissAReplacedInputAsks() {
+    Step.Action change =
+        SampleRunbooks.undoneBy(
+            SampleRunbooks.with(action("a", "drain"), "node", "n1"),
+            SampleRunbooks.with(action("back", "uncordon"), "node", "${run.runbook}"));
+    World world = World.of(change, BROKEN).refuses("drain", RunbookError.TARGET_DENIED, "no").fails("tokened", RunbookError.TARGET_DENIED).go();
+
+    world.send(world.order(WayOn.RETRY, "a", new TreeMap<>(Map.of("node", "n2")), ""));
+
+    assertThat(world.hasRan("a", "a", "c").view().open().held())
+        .map(HeldStep::code)
+        .containsExactly(RunbookError.UNDO_VALUES_UNKNOWN.id());
   }
 
   @Test

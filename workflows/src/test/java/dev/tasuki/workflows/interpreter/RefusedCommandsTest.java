@@ -1,0 +1,61 @@
+package dev.tasuki.workflows.interpreter;
+
+import dev.tasuki.runs.signed.CommandRecord;
+import java.util.List;
+import java.util.Map;
+import dev.tasuki.runbook.definition.Phase;
+import dev.tasuki.runbook.definition.PhaseName;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.problem.RunbookError;
+import org.junit.jupiter.api.Test;
+import java.util.TreeMap;
+import dev.tasuki.runs.signed.WayOn;
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.gated;
+
+/** The commands that a held run must not take. */
+final class RefusedCommandsTest {
+  private static World held() {
+    return World.of(action("a", "cordon")).fails("cordon", RunbookError.TARGET_DENIED).go();
+  }
+
+  @Test
+  void aCommandNeedsItsReasonAndTakesNoProofOrFieldsOfAnother() {
+    World world = held();
+    CommandRecord skip = world.order(WayOn.SKIP, "a", false);
+
+    world.refused(Copy.of(skip).with("reason", " ").result(), RunbookError.REASON_MISSING);
+    world.refused(Copy.of(skip).with("proof", "T-1").result(), RunbookError.PROOF_MISSING);
+    world.refused(
+        world.order(WayOn.SKIP, "a", new TreeMap<>(Map.of("node", "n2")), ""),
+        RunbookError.PARAMETER_INVALID);
+  }
+
+  @Test
+  void aRunThatHasEndedOrIsBeingLeftIsNotRolledBack() {
+    World ended = held().skip("a").ended(RunState.DONE);
+    World leaving = World.of(action("a", "cordon")).hangs("cordon").go().abort("", false);
+
+    ended.refused(ended.order(WayOn.ABORT, "", true), RunbookError.NOT_HELD);
+    leaving.refused(leaving.order(WayOn.ABORT, "", true), RunbookError.NOT_HELD);
+  }
+
+  @Test
+  void onlyAnApproverSkipsAVerification() {
+    PinnedRunbook plain = SampleRunbooks.of(gated(action("a", "drain")));
+    List<Phase> phases =
+        List.of(
+            plain.definition().body().getFirst(),
+            new Phase(PhaseName.VERIFY, List.of(action("check", "look"))));
+    World world =
+        World.of(new PinnedRunbook(Copy.of(plain.definition()).with("body", phases).result(), plain.actions()))
+            .fails("look", RunbookError.TARGET_DENIED)
+            .go()
+            .approve(World.HANAKO);
+    CommandRecord skip = world.order(WayOn.SKIP, "check", false);
+
+    world.refused(Copy.of(skip).with("person", World.STRANGER).result(), RunbookError.NOT_APPROVER);
+    world.send(skip).ended(RunState.DONE);
+  }
+}
