@@ -18,6 +18,7 @@ import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.FailureDetails;
+import dev.tasuki.protocol.failover.Replication;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.file.FileHolder;
@@ -29,6 +30,7 @@ import io.temporal.failure.CanceledFailure;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -198,6 +200,12 @@ final class ScriptHandlerTest {
           throw SwitchedOff.paused(1, Text.literal("paused"));
         };
     assertRunsNothing(call, RunbookError.PAUSED);
+
+    // After a failover the old side may have started it, so it must not count as turned away.
+    worker.replication =
+        new Replication(true, 2, "b", List.of("a", "b"), List.of(Instant.EPOCH, Instant.EPOCH));
+    assertRefused(RUN, call, RunbookError.OUTCOME_UNKNOWN);
+    worker.replication = Replication.NONE;
 
     worker.switches = _ -> {};
     worker.credentials.approvers = List.of();

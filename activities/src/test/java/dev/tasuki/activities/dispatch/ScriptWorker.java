@@ -13,6 +13,7 @@ import dev.tasuki.activities.script.shell.ShellPlace;
 import dev.tasuki.activities.script.shell.ShellResult;
 import dev.tasuki.activities.trust.RunnerAccess;
 import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.protocol.failover.Replication;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.runs.payload.PayloadFolder;
@@ -37,6 +38,7 @@ final class ScriptWorker implements AutoCloseable {
   final FileStore files;
   volatile Runnable onOpen = () -> {};
   volatile Switches switches = _ -> {};
+  volatile Replication replication = Replication.NONE;
   volatile PlaceDescription description =
       new PlaceDescription("app-1", "deploy", Map.of("jump", "bastion"));
 
@@ -76,7 +78,17 @@ final class ScriptWorker implements AutoCloseable {
                 new HandlerList(services.handlers(), Set.of()),
                 List.of(),
                 credentials,
-                change -> switches.check(change),
+                new Switches() {
+                  @Override
+                  public void check(Switches.Change change) {
+                    switches.check(change);
+                  }
+
+                  @Override
+                  public Replication replication() {
+                    return replication;
+                  }
+                },
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),

@@ -1,6 +1,5 @@
 package dev.tasuki.activities.trust;
 
-import dev.tasuki.protocol.journal.SignedEntries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +13,7 @@ import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.protocol.approval.GateRequest;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.protocol.journal.SignedEntries;
 import dev.tasuki.protocol.standing.StandingClaim;
 import dev.tasuki.protocol.standing.StandingJudge;
 import dev.tasuki.protocol.standing.StandingRegistry;
@@ -338,7 +338,8 @@ final class StandingCheckTest {
         .hasMessageContaining("no valid grant");
 
     StandingRecord other =
-        new StandingRecord(request.id(), request.terms(), Forgery.REQUESTER, "other", now, Optional.empty());
+        new StandingRecord(
+            request.id(), request.terms(), Forgery.REQUESTER, "other", now, Optional.empty());
     assertThatThrownBy(() ->
             change(
                 new StandingProof(
@@ -355,7 +356,9 @@ final class StandingCheckTest {
         new StandingEvent.Decided(
             Forgery.KEYS
                 .signer()
-                .sign(new GrantRecord(request.id(), request.digest(), 2, true, Forgery.HANAKO, "", now))));
+                .sign(
+                    new GrantRecord(
+                        request.id(), request.digest(), 2, true, Forgery.HANAKO, "", now))));
     now = now.plusSeconds(2);
     assertThatThrownBy(() -> change(proof)).hasMessageContaining("current uses");
   }
@@ -507,7 +510,8 @@ final class StandingCheckTest {
     }
 
     @Override
-    public Optional<Instant> protectedFrom() { return Optional.of(protectedFrom);
+    public Optional<Instant> protectedFrom() {
+      return Optional.of(protectedFrom);
     }
 
     @Override

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
+import dev.tasuki.runs.pause.Pause;
+import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.runs.signed.Triage;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView;
@@ -13,12 +15,14 @@ import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.StartOffer;
 import dev.tasuki.slack.run.RunButtons;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
@@ -367,6 +371,18 @@ class DialogsIT {
         .containsExactly(
             new SwitchRequest("resume", Optional.empty(), Optional.empty(), true, "", ""),
             new SwitchRequest("pause", Optional.empty(), Optional.of("prod-a"), false, "sale", ""));
+
+    Instant since = Instant.parse("2027-01-02T03:04:05.678Z");
+    Pause pause = new Pause(SwitchScope.EVERYTHING, "", "bob", "x".repeat(900), since, List.of());
+    Text now = Text.of("paused.now", pause.withWayOn().oneLine().cut(500));
+    SortedMap<String, Object> json = Json.tree(service.view);
+    json.putAll(Map.of("now", now.english(), "nowText", now));
+    service.view = Json.convert(json, RunView.class);
+    alice.click(fixture.question(), RunButtons.RESUME);
+    alice.awaitWindow("This resumes *everything*");
+    alice.submit();
+    alice.awaitTold("Noted 3");
+    assertThat(((SwitchRequest) service.orders.getLast()).since()).contains(since);
   }
 
   @Test

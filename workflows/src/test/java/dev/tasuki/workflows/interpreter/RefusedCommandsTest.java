@@ -1,18 +1,19 @@
 package dev.tasuki.workflows.interpreter;
 
-import dev.tasuki.runs.signed.CommandRecord;
-import java.util.List;
-import java.util.Map;
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.gated;
+
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Phase;
 import dev.tasuki.runbook.definition.PhaseName;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
-import dev.tasuki.runs.view.RunState;
-import dev.tasuki.problem.RunbookError;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
+import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.WayOn;
-import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
-import static dev.tasuki.workflows.interpreter.SampleRunbooks.gated;
+import dev.tasuki.runs.view.RunState;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 
 /** The commands that a held run must not take. */
 final class RefusedCommandsTest {
@@ -49,7 +50,9 @@ final class RefusedCommandsTest {
             plain.definition().body().getFirst(),
             new Phase(PhaseName.VERIFY, List.of(action("check", "look"))));
     World world =
-        World.of(new PinnedRunbook(Copy.of(plain.definition()).with("body", phases).result(), plain.actions()))
+        World.of(
+                new PinnedRunbook(
+                    Copy.of(plain.definition()).with("body", phases).result(), plain.actions()))
             .fails("look", RunbookError.TARGET_DENIED)
             .go()
             .approve(World.HANAKO);

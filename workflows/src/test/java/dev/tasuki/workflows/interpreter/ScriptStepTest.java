@@ -67,6 +67,20 @@ final class ScriptStepTest {
     return of(undoneBy(action("s", SCRIPT), action("back", "uncordon")));
   }
 
+  @Test
+  void noUndoBeginsWhileAReadingScriptIsStillBeingStopped() {
+    World world =
+        of(action("a", "cordon"), action("read", "look"))
+            .hangs("look/follow")
+            .hangs("look/release")
+            .go()
+            .abort("", true);
+    assertThat(world.made).noneMatch(call -> call.activity().equals("uncordon"));
+
+    assertThat(world.ends("look/release").ended(RunState.ABORTED).made)
+        .anyMatch(call -> call.activity().equals("uncordon"));
+  }
+
   private static World unreachable(World world, int times) {
     for (int i = 0; i < times; i++) {
       world.refuses(FOLLOW, RunbookError.TARGET_UNSENT, "no route to host");

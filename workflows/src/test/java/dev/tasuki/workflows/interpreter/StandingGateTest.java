@@ -1,6 +1,5 @@
 package dev.tasuki.workflows.interpreter;
 
-import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.gatedGroup;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,6 +19,7 @@ import dev.tasuki.runs.standing.StandingRecord;
 import dev.tasuki.runs.standing.StandingTerms;
 import dev.tasuki.runs.standing.ValueBound;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,19 +28,20 @@ import org.junit.jupiter.api.Test;
 
 /** What a run does after a worker has said that a standing approval covers its gate. */
 final class StandingGateTest {
+  private static final GatePolicy POLICY =
+      new GatePolicy(
+          List.of(List.of("@sre")),
+          Duration.ofHours(1),
+          Duration.ofHours(1),
+          List.of(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          true);
+
   private static World around(Step between) {
-    Duration hour = Duration.ofHours(1);
     return World.scheduled(gatedGroup("act", action("a", "cordon"), between, action("b", "drain")))
-        .policy(
-            new GatePolicy(
-                List.of(List.of("@sre")),
-                hour,
-                hour,
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                true))
+        .policy(POLICY)
         .hangs(ActivityNames.STANDING_CLAIM);
   }
 
@@ -80,6 +81,15 @@ final class StandingGateTest {
   }
 
   @Test
+  void theRunOfAPersonClaimsNoStandingApproval() {
+    World.of(SampleRunbooks.gated(action("a", "drain")))
+        .policy(POLICY)
+        .hangs(ActivityNames.STANDING_CLAIM)
+        .go()
+        .askedAt("a", 1);
+  }
+
+  @Test
   void aRunThatNeedsNobodyAsksNobody() {
     covered(around(action("check", "look"))).hasRan("a", "b").ended(RunState.DONE);
   }
@@ -88,19 +98,29 @@ final class StandingGateTest {
   void aPassThatHasOnlyLapsedIsClaimedAgainAndAnyOtherGoesToApprovers() {
     World lapsed = covered(around(action("check", "look")).hangs("look"));
     lapsed.hangs(ActivityNames.STANDING_CLAIM).later(Duration.ofMinutes(90)).ends("look");
-    assertThat(lapsed.silent).map(RunOrder.Call::activity).containsExactly(ActivityNames.STANDING_CLAIM);
+    assertThat(lapsed.silent)
+        .map(RunOrder.Call::activity)
+        .containsExactly(ActivityNames.STANDING_CLAIM);
 
     World changed = around(action("check", "look")).fails("drain", RunbookError.APPROVAL_STALE);
     covered(changed).hangs(ActivityNames.STANDING_CLAIM).askedAt("act", 2);
-    assertThat(changed.made).filteredOn(it -> it.activity().equals(ActivityNames.STANDING_CLAIM)).hasSize(1);
+    assertThat(changed.made)
+        .filteredOn(it -> it.activity().equals(ActivityNames.STANDING_CLAIM))
+        .hasSize(1);
   }
 
   @Test
   void anApprovalOfAPersonThatHasLapsedIsNotReplacedByAStandingOne() {
     World world = around(action("check", "look")).hangs("look").go();
-    world.endsWith(ActivityNames.STANDING_CLAIM, new StandingClaim.Verdict(Optional.empty(), List.of()));
+    world.endsWith(
+        ActivityNames.STANDING_CLAIM, new StandingClaim.Verdict(Optional.empty(), List.of()));
 
-    world.approve(World.HANAKO).hangs(ActivityNames.STANDING_CLAIM).later(Duration.ofMinutes(90)).ends("look").askedAt("act", 2);
+    world
+        .approve(World.HANAKO)
+        .hangs(ActivityNames.STANDING_CLAIM)
+        .later(Duration.ofMinutes(90))
+        .ends("look")
+        .askedAt("act", 2);
   }
 
   @Test

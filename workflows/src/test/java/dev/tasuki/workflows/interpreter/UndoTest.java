@@ -1,10 +1,5 @@
 package dev.tasuki.workflows.interpreter;
 
-import dev.tasuki.runs.view.parts.HeldStep;
-import dev.tasuki.catalogue.Inverse;
-import java.util.Map;
-import dev.tasuki.catalogue.Risk;
-import dev.tasuki.protocol.pause.Standstill;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.check;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.finish;
@@ -19,7 +14,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.catalogue.Inverse;
+import dev.tasuki.catalogue.Risk;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.runbook.definition.FinishOutcome;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
@@ -27,12 +25,14 @@ import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -81,7 +81,11 @@ final class UndoTest {
   void anInverseAsksForAnOutputThatItsChangeNeverGave() {
     Inverse needsOutput =
         new Inverse.ByAction(
-            "uncordon", new TreeMap<>(), new TreeMap<>(), false, new TreeMap<>(Map.of("to", "previous")));
+            "uncordon",
+            new TreeMap<>(),
+            new TreeMap<>(),
+            false,
+            new TreeMap<>(Map.of("to", "previous")));
 
     World world =
         World.of(SampleRunbooks.withInverse(needsOutput, Risk.REVERSIBLE, A))
@@ -101,7 +105,9 @@ final class UndoTest {
   void noUndoIsEvenPreparedWhileTheRunIsPaused() {
     World world = World.of(A, SampleRunbooks.gated(B)).go().turn(true).abort("", true).hasRan("a");
 
-    assertThat(world.view().changes()).extracting(RunChange::undo).containsExactly(UndoState.REGISTERED);
+    assertThat(world.view().changes())
+        .extracting(RunChange::undo)
+        .containsExactly(UndoState.REGISTERED);
     world.turn(false).hasRan("a", "a/undo").ended(RunState.ABORTED);
   }
 
@@ -111,7 +117,11 @@ final class UndoTest {
         SampleRunbooks.undoneBy(
             SampleRunbooks.with(action("a", "drain"), "node", "n1"),
             SampleRunbooks.with(action("back", "uncordon"), "node", "${run.runbook}"));
-    World world = World.of(change, BROKEN).refuses("drain", RunbookError.TARGET_DENIED, "no").fails("tokened", RunbookError.TARGET_DENIED).go();
+    World world =
+        World.of(change, BROKEN)
+            .refuses("drain", RunbookError.TARGET_DENIED, "no")
+            .fails("tokened", RunbookError.TARGET_DENIED)
+            .go();
 
     world.send(world.order(WayOn.RETRY, "a", new TreeMap<>(Map.of("node", "n2")), ""));
 
