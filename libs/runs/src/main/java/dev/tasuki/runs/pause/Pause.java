@@ -78,9 +78,9 @@ public record Pause(
     return by.equals(Switchboard.LOST_BY) ? Text.unkeyed(reason) : Text.literal(reason);
   }
 
-  /** The same, with the command that resumes it. */
+  /** The same, with the command that resumes it. A long reason must not push that out of a line. */
   public Text withWayOn() {
-    return Text.of("pause.how-to-resume", inWords(), resume());
+    return Text.of("pause.how-to-resume", inWords().cut(350), resume());
   }
 
   public String resume() {
