@@ -96,7 +96,9 @@ public final class Schedules {
           .filter(one -> notes.containsKey(one.id()))
           .map(one ->
               Text.of(
-                  "scheduled.reload.paused", one.name(), Bounded.line(notes.get(one.id()), 500)))
+                  "scheduled.reload.paused",
+                  one.name(),
+                  Bounded.line(notes.getOrDefault(one.id(), ""), 500)))
           .toList();
     } catch (RunbookException e) {
       return List.of(Text.of("scheduled.reload.unknown", e.text()));

@@ -27,6 +27,7 @@ import dev.tasuki.workflows.lock.FairLock;
 import dev.tasuki.workflows.lock.HolderWatch;
 import dev.tasuki.workflows.lock.LockState;
 import dev.tasuki.workflows.lock.LockWorkflow;
+import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import dev.tasuki.workflows.payload.TasukiData;
 import dev.tasuki.workflows.run.RunInput;
 import dev.tasuki.workflows.run.RunOperations;
@@ -38,6 +39,7 @@ import io.temporal.activity.ActivityExecutionContext;
 import io.temporal.activity.DynamicActivity;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
+import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowServiceException;
 import io.temporal.client.WorkflowStub;
@@ -282,7 +284,18 @@ final class RealTemporal implements Engine, AutoCloseable {
 
   @Override
   public void signal(String run, Event event) {
-    throw new UnsupportedOperationException("The sample has no pauses and freezes.");
+    if (questions(run).isPresent()) {
+      WorkflowStub stub = client.newUntypedWorkflowStub(run);
+      try {
+        switch (event) {
+          case Event.Switched it -> stub.signal(SwitchesWorkflow.SWITCHED, it.order());
+          case Event.SwitchLifted _ -> stub.signal(SwitchesWorkflow.LIFTED);
+          default -> throw new IllegalArgumentException(event + " is no signal of the switches");
+        }
+      } catch (WorkflowNotFoundException ended) {
+        scene.say("%s has ended before a signal", run);
+      }
+    }
   }
 
   @Override
