@@ -91,11 +91,17 @@ final class SignedStarts {
     return ancestors(caller).reversed().stream().findFirst();
   }
 
-  /** The definition of a verified run's root, which has those of all its children. */
+  /**
+   * The definition of a verified run's root, which has those of all its children. If Temporal has
+   * deleted the root, it is that of the highest run that is left.
+   */
   PinnedRunbook outermost(Caller caller) {
-    Caller root =
-        root(caller).map(it -> new Caller(it.workflowId(), it.firstRunId())).orElse(caller);
-    return origin(beginning(root.workflowId(), root.runId())).runbook();
+    ExecutionStart highest = ancestors(caller).reversed().stream()
+        .map(this::executionOf)
+        .flatMap(it -> histories.beginning(it.workflowId(), it.runId()).stream())
+        .findFirst()
+        .orElseGet(() -> beginning(caller.workflowId(), caller.runId()));
+    return origin(highest).runbook();
   }
 
   /** Returns the parent of a verified run, and so on up to its root. */

@@ -64,15 +64,15 @@ final class TermsBuilderTest {
   }
 
   @Test
-  void aScriptThatCallsAnUnpinnedFileGetsNone() throws IOException {
-    runbook = runbook.replace("set -eu", "./prepare.sh");
+  void aScriptWhoseFilesAreWaivedGetsNone() throws IOException {
+    runbook = runbook.replace("set -eu", "git pull && ./prepare.sh").replace("host: app-1", "host: app-1\n      unbound: The branch is reviewed.");
     TermsBuilder builder = builder("");
     assertThatThrownBy(() -> builder.build(NOW))
-        .hasMessageContaining("prepare.sh, whose content no approval can bind");
+        .hasMessageContaining("prepare.sh, which cannot be read in advance");
   }
 
   @Test
-  void theScriptOfAGuardMustNotCallOneEither() throws IOException {
+  void theScriptOfAGuardMustNotCallAFile() throws IOException {
     runbook = runbook.replace("lock: files", "lock: files\nguards: [quiet]");
     Files.writeString(
         Files.createDirectories(folder.resolve("runbooks")).resolve("quiet.yaml"),
@@ -84,7 +84,7 @@ final class TermsBuilderTest {
           - { assert: steps.look.exitCode == 0, message: A backup is running. }
         """);
     TermsBuilder builder = builder("");
-    assertThatThrownBy(() -> builder.build(NOW)).hasMessageContaining("idle.sh, whose content");
+    assertThatThrownBy(() -> builder.build(NOW)).hasMessageContaining("idle.sh, which cannot be read");
   }
 
   @Test

@@ -16,6 +16,9 @@ public final class CheckerObjections {
   /** Origins whose task cannot read the values that it names. */
   final Set<Integer> unfilled = new HashSet<>();
 
+  /** Origins whose script calls a file that no approval can bind. */
+  final Set<Integer> unbound = new HashSet<>();
+
   /** Parameter → why it is declared by its type alone. */
   final Map<String, String> unbounded = new HashMap<>();
 

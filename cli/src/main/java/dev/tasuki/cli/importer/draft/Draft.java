@@ -1,5 +1,6 @@
 package dev.tasuki.cli.importer.draft;
 
+import dev.tasuki.catalogue.script.RunScript;
 import static dev.tasuki.cli.importer.draft.DraftStep.map;
 
 import dev.tasuki.catalogue.ContractFacts;
@@ -128,6 +129,9 @@ public final class Draft {
     changes.forEach(change -> protect(change, steps));
     for (DraftStep step : steps) {
       step.origin = origin.number();
+      if (step.isScript() && objections.unbound.contains(step.origin)) {
+        step.input(RunScript.UNBOUND, text("draft.unbound")).decide(text("draft.todo.unbound"));
+      }
     }
     if (!changes.isEmpty()) {
       String gate = text("draft.gate", title, called(main));
@@ -290,6 +294,7 @@ public final class Draft {
     if (outdated) {
       objections.refused.clear();
       objections.unfilled.clear();
+ objections.unbound.clear();
     }
     return outdated;
   }

@@ -1,5 +1,6 @@
 package dev.tasuki.cli.importer.draft;
 
+import dev.tasuki.problem.RunbookError;
 import static dev.tasuki.cli.importer.draft.DraftStep.map;
 
 import dev.tasuki.catalogue.Risk;
@@ -237,6 +238,9 @@ public final class WrittenDraft {
           draft.parameters().byName.getOrDefault(name, Map.of()).containsKey("pattern");
       return (patterned && objections.withoutPattern.putIfAbsent(name, why) == null)
           || objections.unbounded.putIfAbsent(name, why) == null;
+    }
+    if (error.code() == RunbookError.FILE_UNPINNED && objections.unbound.add(step.get().origin)) {
+      return true;
     }
     return step.get().isTask()
         ? objections.unfilled.add(step.get().origin)
