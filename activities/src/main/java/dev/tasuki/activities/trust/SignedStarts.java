@@ -96,11 +96,12 @@ final class SignedStarts {
    * deleted the root, it is that of the highest run that is left.
    */
   PinnedRunbook outermost(Caller caller) {
-    ExecutionStart highest = ancestors(caller).reversed().stream()
-        .map(this::executionOf)
-        .flatMap(it -> histories.beginning(it.workflowId(), it.runId()).stream())
-        .findFirst()
-        .orElseGet(() -> beginning(caller.workflowId(), caller.runId()));
+    ExecutionStart highest =
+        ancestors(caller).reversed().stream()
+            .map(this::executionOf)
+            .flatMap(it -> histories.beginning(it.workflowId(), it.runId()).stream())
+            .findFirst()
+            .orElseGet(() -> beginning(caller.workflowId(), caller.runId()));
     return origin(highest).runbook();
   }
 

@@ -417,7 +417,7 @@ public final class StandingApprovals implements StandingService {
   }
 
   private TermsText text(StandingApproval approval) {
-StandingTerms terms = approval.bound().map(approval.terms()::binding).orElse(approval.terms());
+    StandingTerms terms = approval.bound().map(approval.terms()::binding).orElse(approval.terms());
     Target target = settings.target(terms.target());
     return new TermsText(
         settings,

@@ -65,7 +65,10 @@ final class TermsBuilderTest {
 
   @Test
   void aScriptWhoseFilesAreWaivedGetsNone() throws IOException {
-    runbook = runbook.replace("set -eu", "git pull && ./prepare.sh").replace("host: app-1", "host: app-1\n      unbound: The branch is reviewed.");
+    runbook =
+        runbook
+            .replace("set -eu", "git pull && ./prepare.sh")
+            .replace("host: app-1", "host: app-1\n      unbound: The branch is reviewed.");
     TermsBuilder builder = builder("");
     assertThatThrownBy(() -> builder.build(NOW))
         .hasMessageContaining("prepare.sh, which cannot be read in advance");
@@ -84,7 +87,8 @@ final class TermsBuilderTest {
           - { assert: steps.look.exitCode == 0, message: A backup is running. }
         """);
     TermsBuilder builder = builder("");
-    assertThatThrownBy(() -> builder.build(NOW)).hasMessageContaining("idle.sh, which cannot be read");
+    assertThatThrownBy(() -> builder.build(NOW))
+        .hasMessageContaining("idle.sh, which cannot be read");
   }
 
   @Test

@@ -1,11 +1,11 @@
 package dev.tasuki.cli.importer.draft;
 
-import dev.tasuki.catalogue.script.RunScript;
 import static dev.tasuki.cli.importer.draft.DraftStep.map;
 
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -294,7 +294,7 @@ public final class Draft {
     if (outdated) {
       objections.refused.clear();
       objections.unfilled.clear();
- objections.unbound.clear();
+      objections.unbound.clear();
     }
     return outdated;
   }

@@ -1,9 +1,9 @@
 package dev.tasuki.cli.importer.draft;
 
-import dev.tasuki.problem.RunbookError;
 import static dev.tasuki.cli.importer.draft.DraftStep.map;
 
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.problem.Problem;
 import java.util.ArrayList;
 import java.util.Collections;

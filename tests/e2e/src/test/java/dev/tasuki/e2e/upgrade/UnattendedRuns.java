@@ -1,6 +1,5 @@
 package dev.tasuki.e2e.upgrade;
 
-import dev.tasuki.values.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,6 +9,7 @@ import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.standing.StandingJudge;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,8 +56,14 @@ record UnattendedRuns(String approval) {
 
   /** The approval covers another run, and the pause lasts until a user ends it. */
   void finish(Sandbox sandbox, FlagService flags, Instant now) {
-assertThat(Await.until(Duration.ofMinutes(1), () -> Json.write(new StandingApi(sandbox).show(approval)).contains("the plug-in flags")))
-.as("the upgrade binds it to today's places").isTrue();
+    assertThat(
+            Await.until(
+                Duration.ofMinutes(1),
+                () ->
+                    Json.write(new StandingApi(sandbox).show(approval))
+                        .contains("the plug-in flags")))
+        .as("the upgrade binds it to today's places")
+        .isTrue();
     StandingApi standing = new StandingApi(sandbox);
     assertThat(standing.show(approval).state()).isEqualTo(StandingJudge.State.ACTIVE);
     assertUnattended(sandbox, flags, "after", now);
