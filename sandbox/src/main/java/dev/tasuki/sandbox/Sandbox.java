@@ -54,6 +54,7 @@ public final class Sandbox implements AutoCloseable {
   private final Deque<AutoCloseable> parts = new ConcurrentLinkedDeque<>();
   private final KubernetesCluster kubernetes;
   private final SandboxSlack slack;
+  private final Optional<SignedInCodec> codec;
   private final FakeAws aws;
   private final FakeSystems systems;
   private final SandboxCluster cluster;
@@ -74,6 +75,10 @@ public final class Sandbox implements AutoCloseable {
     this.api = new StarterApi(starterUrl());
     try {
       tell("demo.progress.servers");
+      this.codec =
+          options.ports().temporalUi() > 0
+              ? Optional.of(part(new SignedInCodec(starterUrl(), person(DemoPerson.HANAKO))))
+              : Optional.empty();
       CompletableFuture<ChildProcess> server = Await.beside(this::launchTemporal);
       CompletableFuture<ChildProcess> amazon =
           Await.beside(() -> host.moto().orElseGet(this::launchOwnMoto));
@@ -419,7 +424,8 @@ public final class Sandbox implements AutoCloseable {
                 ports.temporal(),
                 ports.temporalHttp(),
                 ports.temporalUi(),
-                options.history()));
+                options.history(),
+                codec.map(SignedInCodec::url).orElse("")));
     return part(server);
   }
 

@@ -43,12 +43,20 @@ public final class TemporalServer {
    * @param uiPort of the Web UI; 0 for none
    * @param history events of one execution after which the server suggests that a run goes on in a
    *     new one; 0 for the server's own measure
+   * @param codec the address of the Web UI's codec server; empty for none
    */
   public record Options(
-      Path binary, Path database, Path log, int port, int httpPort, int uiPort, int history) {
+      Path binary,
+      Path database,
+      Path log,
+      int port,
+      int httpPort,
+      int uiPort,
+      int history,
+      String codec) {
     /** With the server's own measure of a long history. */
     public Options(Path binary, Path database, Path log, int port, int httpPort, int uiPort) {
-      this(binary, database, log, port, httpPort, uiPort, 0);
+      this(binary, database, log, port, httpPort, uiPort, 0, "");
     }
 
     /** {@code host:port}, as clients want it. */
@@ -102,6 +110,7 @@ public final class TemporalServer {
     setting(command, "--sqlite-pragma", "synchronous=normal");
     if (options.uiPort() > 0) {
       setting(command, "--ui-port", Integer.toString(options.uiPort()));
+      setting(command, "--ui-codec-endpoint", options.codec());
     } else {
       command.add("--headless");
     }
