@@ -61,7 +61,10 @@ public record StatusForms(Visit visit, boolean executes, List<String> targets) {
   public List<ActionForm> lift(FreezeView freeze) {
     return freeze.by().isEmpty()
         ? List.of()
-        : List.of(form(UserCommand.LIFT_FREEZE, "web.status.lift").carrying("name", freeze.name()));
+        : List.of(
+            form(UserCommand.LIFT_FREEZE, "web.status.lift")
+                .carrying("name", freeze.name())
+                .carrying("seen", freeze.when()));
   }
 
   public List<ActionForm> close(Breaker breaker) {

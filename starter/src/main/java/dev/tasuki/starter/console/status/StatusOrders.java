@@ -1,5 +1,7 @@
 package dev.tasuki.starter.console.status;
 
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.CloseRequest;
 import dev.tasuki.protocol.api.FreezeRequest;
 import dev.tasuki.protocol.api.ScheduleRequest;
@@ -17,6 +19,7 @@ import dev.tasuki.starter.console.form.FormValues;
 import dev.tasuki.starter.oncall.OnCallShifts;
 import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.status.StatusService;
+import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
@@ -30,16 +33,26 @@ import java.util.stream.Stream;
 public final class StatusOrders {
   private static final Map<UserCommand, Order> ORDERS =
       Map.of(
-          UserCommand.PAUSE, StatusOrders::turn,
-          UserCommand.RESUME, StatusOrders::turn,
-          UserCommand.DECLARE_FREEZE, (to, visit) -> to.freeze(visit, "declare"),
-          UserCommand.LIFT_FREEZE, (to, visit) -> to.freeze(visit, "lift"),
-          UserCommand.CLOSE_BREAKER, StatusOrders::close,
-          UserCommand.TAKE_LOCK, StatusOrders::take,
-          UserCommand.TAKE_SHIFT, (to, visit) -> to.shift(visit, ShiftRequest.TAKE),
-          UserCommand.GIVE_BACK_SHIFT, (to, visit) -> to.shift(visit, ShiftRequest.GIVE_BACK),
-          UserCommand.PAUSE_SCHEDULE, (to, visit) -> to.schedule(visit, true),
-          UserCommand.RESUME_SCHEDULE, (to, visit) -> to.schedule(visit, false));
+          UserCommand.PAUSE,
+          StatusOrders::turn,
+          UserCommand.RESUME,
+          StatusOrders::turn,
+          UserCommand.DECLARE_FREEZE,
+          (to, visit) -> to.freeze(visit, "declare"),
+          UserCommand.LIFT_FREEZE,
+          StatusOrders::lift,
+          UserCommand.CLOSE_BREAKER,
+          StatusOrders::close,
+          UserCommand.TAKE_LOCK,
+          StatusOrders::take,
+          UserCommand.TAKE_SHIFT,
+          (to, visit) -> to.shift(visit, ShiftRequest.TAKE),
+          UserCommand.GIVE_BACK_SHIFT,
+          (to, visit) -> to.shift(visit, ShiftRequest.GIVE_BACK),
+          UserCommand.PAUSE_SCHEDULE,
+          (to, visit) -> to.schedule(visit, true),
+          UserCommand.RESUME_SCHEDULE,
+          (to, visit) -> to.schedule(visit, false));
 
   private final Switching switching;
   private final StatusService status;
@@ -85,6 +98,17 @@ public final class StatusOrders {
                 form.clickId(),
                 failover,
                 form.find("since").map(_ -> form.read("since", Pause::time)))));
+  }
+
+  private PageReply lift(Visit visit) {
+    String name = visit.form().get("name");
+    String seen = visit.form().get("seen");
+    if (status.switches(visit.person()).freezes().stream()
+        .anyMatch(it -> it.name().equals(name) && !it.when().equals(seen))) {
+      throw new RunbookException(
+          RunbookError.QUESTION_CHANGED, Text.of("freeze.not-as-seen", name));
+    }
+    return freeze(visit, "lift");
   }
 
   private PageReply freeze(Visit visit, String action) {

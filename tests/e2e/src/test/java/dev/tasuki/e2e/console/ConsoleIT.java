@@ -493,6 +493,12 @@ final class ConsoleIT {
         taro.get(STATUS).form("freezes declare").with("name", "sale", "reason", "Year-end sale");
     assertThat(taro.submit(freeze).text()).contains("Year-end sale");
     inBothLanguages(taro, STATUS);
+    Form stale = hanako.get(STATUS).form("freezes lift");
+    assertThat(taro.submit(taro.get(STATUS).form("freezes lift")).text())
+        .contains("There are no freezes");
+    taro.submit(
+        taro.get(STATUS).form("freezes declare").with("name", "sale", "reason", "Extended"));
+    assertThat(hanako.submit(stale).text()).contains("declared anew");
     assertThat(taro.submit(taro.get(STATUS).form("freezes lift")).text())
         .contains("There are no freezes");
   }
