@@ -14,6 +14,7 @@ import dev.tasuki.catalogue.kubernetes.workload.SetResources;
 import dev.tasuki.catalogue.kubernetes.workload.StartCronJob;
 import dev.tasuki.sandbox.recorded.RecordedStatus;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Duration;
@@ -142,6 +143,46 @@ class PodHandlersIT {
     assertThat(
             job.getTemplate().getSpec().getContainers().getFirst().getEnv().getFirst().getValue())
         .isEqualTo("hunter2");
+  }
+
+  @Test
+  void aCronJobThatForbidsOverlapsIsNotStartedBesideItsRunningJob() {
+    job();
+    shop.create(
+        """
+        apiVersion: batch/v1
+        kind: CronJob
+        metadata: { name: bill }
+        spec:
+          schedule: "@yearly"
+          concurrencyPolicy: Forbid
+          jobTemplate:
+            spec: { template: { spec: { restartPolicy: Never, containers: [ { name: main, image: nothing } ] } } }
+        """);
+    var batch = shop.client().batch().v1();
+    var running = batch.jobs().inNamespace(shop.namespace()).withName("nightly");
+    var active =
+        new ObjectReferenceBuilder()
+            .withNamespace(shop.namespace())
+            .withName("nightly")
+            .withUid(running.get().getMetadata().getUid())
+            .build();
+    batch
+        .cronjobs()
+        .inNamespace(shop.namespace())
+        .withName("bill")
+        .editStatus(it -> it.edit().withNewStatus().withActive(active).endStatus().build());
+    StartCronJob.Input input = new StartCronJob.Input(shop.namespace(), "bill", "bill-again");
+    HandlersOnCluster handlers = onCluster.handlersOf(StartCronJob.CONTRACT);
+    RealAttempt attempt = RealAttempt.approved(handlers.look(StartCronJob.CONTRACT, input).facts());
+
+    assertThatThrownBy(() -> handlers.act(StartCronJob.CONTRACT, input, attempt))
+        .hasMessageContaining("nightly is still running");
+    onCluster.assertAccepted(0, "create", "jobs");
+
+    running.delete();
+    shop.await(() -> running.get() == null);
+    assertThat(handlers.act(StartCronJob.CONTRACT, input, attempt.again()).changed()).isTrue();
   }
 
   @Test
