@@ -71,7 +71,7 @@ final class TermsBuilderTest {
             .replace("host: app-1", "host: app-1\n      unbound: The branch is reviewed.");
     TermsBuilder builder = builder("");
     assertThatThrownBy(() -> builder.build(NOW))
-        .hasMessageContaining("prepare.sh, which cannot be read in advance");
+        .hasMessageContaining("only an approver can let it run");
   }
 
   @Test
