@@ -1,5 +1,7 @@
 package dev.tasuki.activities.trust;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import dev.tasuki.attempt.RunReference;
 import static dev.tasuki.activities.dispatch.RefusedCalls.assertRefused;
 import static dev.tasuki.activities.trust.Verdicts.allowed;
 import static dev.tasuki.activities.trust.Verdicts.refused;
@@ -255,6 +257,14 @@ class LineageTest {
                 afterTheRetention(
                     run -> new Descent(Signed.unsigned(run.start), now, List.of(), "run-0"))))
         .hasMessageContaining("sign");
+  }
+
+  @Test
+  void theSecretsOfARunAreKnownAfterItsRootIsDeleted() {
+    RunReference root = new RunReference("gone", "run-0", "node-replace");
+    Forgery child = afterTheRetention(run -> new Descent(run.signed, Forgery.NOW, List.of(root), "run-0"));
+
+    assertThat(child.trust(Forgery.NOW).checkRun(child.call(Optional.empty()), child.caller()).secrets().get()).isEmpty();
   }
 
   @Test

@@ -204,6 +204,15 @@ final class StandingCheckTest {
   }
 
   @Test
+  void anOutageWhileAUseIsCountedIsRetriedInsteadOfAsking() {
+    installation.unreachable = true;
+    assertThatThrownBy(() -> claim(false)).hasMessageContaining("no answer");
+
+    installation.unreachable = false;
+    assertThat(claim(false).proof()).isPresent();
+  }
+
+  @Test
   void aCauseThatIsNotConfirmedMakesTheRunAsk() {
     Text doubt = Text.of("standing.outside.unconfirmed", "Deployment/api");
 
@@ -477,7 +486,8 @@ final class StandingCheckTest {
   private final class Installation implements StandingRegistry, StandingSettings {
     final GatePolicy oneOfSre =
         new GatePolicy(List.of(List.of("@sre")), Duration.ofHours(1), Duration.ofHours(1));
-    Instant setBack = Instant.EPOCH;
+    boolean unreachable;
+Instant setBack = Instant.EPOCH;
     Instant protectedFrom = Instant.EPOCH;
     Optional<RunView> everyRun = Optional.empty();
     private StandingBoard board = StandingBoard.EMPTY;
@@ -489,6 +499,9 @@ final class StandingCheckTest {
 
     @Override
     public StandingApproval apply(StandingEvent event) {
+      if (unreachable) {
+        throw new RunbookException(RunbookError.TEMPORAL_UNREACHABLE, Text.literal("no answer"));
+      }
       board = board.after(event, now);
       return board.find(event.id()).orElseThrow();
     }

@@ -418,6 +418,10 @@ final class World extends Seen<World> {
     refused(Letter.of(command), code);
   }
 
+  void checkInputs(CommandRecord command) {
+    machine.now().checkInputs(command);
+  }
+
   AnswerRecord answer(Person person, String step, SortedMap<String, Object> fields) {
     return papers.answer(person, step, fields);
   }
