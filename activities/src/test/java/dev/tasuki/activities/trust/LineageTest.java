@@ -1,12 +1,12 @@
 package dev.tasuki.activities.trust;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.tasuki.attempt.RunReference;
 import static dev.tasuki.activities.dispatch.RefusedCalls.assertRefused;
 import static dev.tasuki.activities.trust.Verdicts.allowed;
 import static dev.tasuki.activities.trust.Verdicts.refused;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tasuki.attempt.RunReference;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.Descent;
 import dev.tasuki.record.Mode;
@@ -262,9 +262,16 @@ class LineageTest {
   @Test
   void theSecretsOfARunAreKnownAfterItsRootIsDeleted() {
     RunReference root = new RunReference("gone", "run-0", "node-replace");
-    Forgery child = afterTheRetention(run -> new Descent(run.signed, Forgery.NOW, List.of(root), "run-0"));
+    Forgery child =
+        afterTheRetention(run -> new Descent(run.signed, Forgery.NOW, List.of(root), "run-0"));
 
-    assertThat(child.trust(Forgery.NOW).checkRun(child.call(Optional.empty()), child.caller()).secrets().get()).isEmpty();
+    assertThat(
+            child
+                .trust(Forgery.NOW)
+                .checkRun(child.call(Optional.empty()), child.caller())
+                .secrets()
+                .get())
+        .isEmpty();
   }
 
   @Test

@@ -487,7 +487,7 @@ final class StandingCheckTest {
     final GatePolicy oneOfSre =
         new GatePolicy(List.of(List.of("@sre")), Duration.ofHours(1), Duration.ofHours(1));
     boolean unreachable;
-Instant setBack = Instant.EPOCH;
+    Instant setBack = Instant.EPOCH;
     Instant protectedFrom = Instant.EPOCH;
     Optional<RunView> everyRun = Optional.empty();
     private StandingBoard board = StandingBoard.EMPTY;

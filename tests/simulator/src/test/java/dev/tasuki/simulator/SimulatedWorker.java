@@ -154,6 +154,7 @@ final class SimulatedWorker {
   List<BoundPart> boundForStanding(List<String> hosts) {
     Stream<BoundPart> places =
         Stream.of(
+                BoundPart.named("account", "main", "prod"),
                 BoundPart.named("runner", "hosts/deploy", "prod"),
                 BoundPart.named("runner", "hosts/look", "prod"),
                 BoundPart.named("plugin", "plugin", "prod"))

@@ -1,22 +1,22 @@
 package dev.tasuki.workflows.interpreter;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.tasuki.runbook.pinned.ActionFacts;
-import dev.tasuki.runbook.definition.FinishOutcome;
-import java.util.SortedMap;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.gated;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.definition.FinishOutcome;
 import dev.tasuki.runbook.definition.Phase;
 import dev.tasuki.runbook.definition.PhaseName;
+import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -51,19 +51,35 @@ final class RefusedCommandsTest {
   void aRetryTakesNoInputThatItsActionRefuses() {
     PinnedRunbook plain = SampleRunbooks.of(action("a", "kubernetes.cordon"));
     SortedMap<String, ActionFacts> actions = new TreeMap<>(plain.actions());
-    actions.put("kubernetes.cordon", Copy.of(actions.get("cordon")).with("name", "kubernetes.cordon").result());
-    World world = World.of(new PinnedRunbook(plain.definition(), actions)).fails("kubernetes.cordon", RunbookError.TARGET_DENIED).go();
+    actions.put(
+        "kubernetes.cordon",
+        Copy.of(actions.get("cordon")).with("name", "kubernetes.cordon").result());
+    World world =
+        World.of(new PinnedRunbook(plain.definition(), actions))
+            .fails("kubernetes.cordon", RunbookError.TARGET_DENIED)
+            .go();
 
     world.checkInputs(world.order(WayOn.RETRY, "a", new TreeMap<>(Map.of("node", "n2")), ""));
-    assertThatThrownBy(() -> world.checkInputs(world.order(WayOn.RETRY, "a", new TreeMap<>(Map.of("node", "Not a node!")), ""))).hasMessageContaining("node");
+    assertThatThrownBy(() ->
+            world.checkInputs(
+                world.order(WayOn.RETRY, "a", new TreeMap<>(Map.of("node", "Not a node!")), "")))
+        .hasMessageContaining("node");
   }
 
   @Test
   void aRunThatIsFinishingSaysWhyItTakesNoUndo() {
-    World world = World.of(SampleSteps.group("all", SampleSteps.lastly(action("tidy", "unmail")), action("a", "cordon"), SampleRunbooks.finish(FinishOutcome.DONE)))
-            .fails("unmail", RunbookError.TARGET_DENIED).go();
+    World world =
+        World.of(
+                SampleSteps.group(
+                    "all",
+                    SampleSteps.lastly(action("tidy", "unmail")),
+                    action("a", "cordon"),
+                    SampleRunbooks.finish(FinishOutcome.DONE)))
+            .fails("unmail", RunbookError.TARGET_DENIED)
+            .go();
 
-    assertThat(world.refusal(world.order(WayOn.UNDO, "tidy", false))).contains("without a rollback");
+    assertThat(world.refusal(world.order(WayOn.UNDO, "tidy", false)))
+        .contains("without a rollback");
   }
 
   @Test

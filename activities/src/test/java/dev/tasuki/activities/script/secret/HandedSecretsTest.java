@@ -63,9 +63,9 @@ final class HandedSecretsTest {
   @Test
   void aWorkerWithoutAStoreOrAKeySaysWhatToAdd() {
     assertThatThrownBy(HandedSecrets.NONE::checkConfigured)
-        .hasMessageContaining("evidence: { folder:");
+        .hasMessageContaining("needs a payload store; run \"tasuki setup --write");
     assertThatThrownBy(new HandedSecrets(worker(OLD).payloads(), Optional.empty())::checkConfigured)
-        .hasMessageContaining("tasuki keys new --history");
+        .hasMessageContaining("has none; run \"tasuki setup --write");
   }
 
   private HandedSecrets worker(HistoryKey... keys) {

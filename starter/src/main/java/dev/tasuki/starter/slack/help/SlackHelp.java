@@ -71,8 +71,8 @@ public final class SlackHelp {
               usage(
                   "resume",
                   "resume RUN",
-                  "resume --target TARGET",
-                  "resume --all",
+                  "resume --target TARGET [--since TIME]",
+                  "resume --all [--since TIME]",
                   "resume --failover VERSION"),
               usage("freezes", "freezes"),
               usage(

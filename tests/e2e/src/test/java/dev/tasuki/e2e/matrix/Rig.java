@@ -133,7 +133,8 @@ final class Rig implements AutoCloseable {
             port,
             httpPort,
             0,
-            history));
+            history,
+            ""));
   }
 
   /** Adds these lines to the configuration of the workers that start from now on. */
