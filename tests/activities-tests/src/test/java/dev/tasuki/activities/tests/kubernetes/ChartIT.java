@@ -222,10 +222,8 @@ class ChartIT {
 
   @Test
   void theStandbysExampleRendersValidSettings() throws IOException {
-    String rendered =
-        new HelmChart(folder)
-            .template(
-                "tasuki", List.of(HelmChart.example("production"), HelmChart.example("standby")))
+    HelmChart chart = new HelmChart(folder);
+ String rendered = chart.template("tasuki", List.of(chart.exampleWithKeys("production"), HelmChart.example("standby")))
             .ofSuccess();
     String settings =
         new KubernetesSerialization()

@@ -1,5 +1,7 @@
 package dev.tasuki.activities.tests.kubernetes;
 
+import java.nio.file.Files;
+import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.harness.TestTools;
 import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.tools.NeededTool;
@@ -23,6 +25,14 @@ record HelmChart(Path folder) {
   /** One of the chart's own examples. */
   static Path example(String name) {
     return CHART.resolve("examples").resolve(name + ".yaml");
+  }
+
+  /** An example after {@code tasuki setup} has put real public keys into it. */
+  Path exampleWithKeys(String name) throws IOException {
+    String text =
+        Files.readString(example(name))
+            .replaceAll("\\w+TasukiSetupReplaces\\w+=", SigningKeys.make(name).publicText());
+    return Files.writeString(folder.resolve(name + "-with-keys.yaml"), text);
   }
 
   /**

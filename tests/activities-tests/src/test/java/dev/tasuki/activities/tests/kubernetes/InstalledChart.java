@@ -20,13 +20,14 @@ record InstalledChart(Shop shop, Path folder) {
    */
   String install(String example, String storageClass) throws IOException, InterruptedException {
     shop.restricted();
-    provideVolume(storageClass);
+    provideVolume("payloads", storageClass);
+ provideVolume("journal", storageClass);
     Path here =
         Files.writeString(
             folder.resolve("here.yaml"),
             "pods: { nodeSelector: { kubernetes.io/hostname: %s } }".formatted(shop.node(1)));
-    ProgramOutput rendered =
-        new HelmChart(folder).template(shop.namespace(), List.of(HelmChart.example(example), here));
+    HelmChart chart = new HelmChart(folder);
+ ProgramOutput rendered = chart.template(shop.namespace(), List.of(chart.exampleWithKeys(example), here));
     assertThat(rendered.code()).as(rendered.text()).isZero();
     ProgramOutput said =
         Kubectl.of(shop.plane(), folder)
@@ -40,20 +41,20 @@ record InstalledChart(Shop shop, Path folder) {
     return said.text();
   }
 
-  private void provideVolume(String storageClass) {
+  private void provideVolume(String claim, String storageClass) {
     shop.create(
         """
         apiVersion: v1
         kind: PersistentVolume
-        metadata: { name: %1$s }
+        metadata: { name: %1$s-%3$s }
         spec:
           capacity: { storage: 100Gi }
           accessModes: [ReadWriteMany, ReadWriteOnce]
           storageClassName: "%2$s"
-          claimRef: { namespace: %1$s, name: tasuki-payloads }
+          claimRef: { namespace: %1$s, name: tasuki-%3$s }
           hostPath: { path: /nowhere }
         """
-            .formatted(shop.namespace(), storageClass));
+            .formatted(shop.namespace(), storageClass, claim));
   }
 
   /** The tasuki.yml that its pods read, in a file. */
