@@ -51,9 +51,8 @@ final class BoundPlacesIT {
   @AutoClose private static Sandbox sandbox;
   private static HttpServer api;
   private static SshHost web;
-
-  private final Recovery runs = Recovery.watching(sandbox);
-  private final StandingApi standing = new StandingApi(sandbox);
+  private static Recovery runs;
+  private static StandingApi standing;
 
   @BeforeAll
   static void start() throws IOException {
@@ -74,6 +73,8 @@ final class BoundPlacesIT {
         });
     api.start();
     sandbox = TestingTasuki.prepare(folder.resolve("sandbox"));
+    runs = Recovery.watching(sandbox);
+    standing = new StandingApi(sandbox);
     Path runbooks = OwnRunbook.runbooksIn(folder, sandbox);
     for (String id : RUNBOOKS) {
       Files.writeString(

@@ -53,7 +53,7 @@ final class RefusedCommandsTest {
     SortedMap<String, ActionFacts> actions = new TreeMap<>(plain.actions());
     actions.put(
         "kubernetes.cordon",
-        Copy.of(actions.get("cordon")).with("name", "kubernetes.cordon").result());
+        Copy.of(plain.facts("cordon")).with("name", "kubernetes.cordon").result());
     World world =
         World.of(new PinnedRunbook(plain.definition(), actions))
             .fails("kubernetes.cordon", RunbookError.TARGET_DENIED)

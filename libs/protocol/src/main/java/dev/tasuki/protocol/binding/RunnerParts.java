@@ -64,7 +64,7 @@ record RunnerParts(Map<String, Runner> runners) {
     } else if (runner.needsAccount()) {
       parts.addAll(ConfiguredDestinations.ofTarget(TargetKind.ACCOUNT, target));
     }
-    return parts;
+    return List.copyOf(parts);
   }
 
   Optional<String> valueOf(BoundPart part) {
