@@ -46,8 +46,8 @@ final class ChartPageIT {
     machine.program("helm", OtherPrograms.fetch(TestTools::fetchHelm));
     try (ControlPlane cluster = ControlPlane.start(programs, folder.resolve("cluster"))) {
       machine.administer(cluster, programs.kubectl());
-      machine.handOver();
       Files.writeString(machine.file("/home/values.yaml"), values(machine).toString());
+      machine.handOver();
 
       machine.type(commands.getFirst());
       assertThat(mayPatch(machine, "nodes")).isEqualTo("yes");

@@ -125,7 +125,7 @@ final class InstallIT {
     machine.handOver();
     String printed = typeStep(4);
     assertThat(printed).contains("added TasukiTags");
-    machine.called("PUBLIC_KEY", found("public key is (\\S+)", printed));
+    machine.called("PUBLIC_KEY", found("public key of the journal: (\\S+)", printed));
     assertThat(machine.file(CONFIGURATION)).content().contains("# made in step 3");
   }
 
