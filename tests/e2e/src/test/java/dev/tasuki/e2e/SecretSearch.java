@@ -1,5 +1,6 @@
 package dev.tasuki.e2e;
 
+import dev.tasuki.runs.signature.HistoryKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.journal.bundle.EvidenceBundle;
@@ -119,12 +120,15 @@ public final class SecretSearch {
     assertThat(found).isEmpty();
   }
 
-  /** All that lies there, one after the other. */
+  /** All that lies there, one after the other, and decrypted where the history key can. */
   private static String payloads(Sandbox sandbox) throws IOException {
+    Path keyFile = sandbox.tokenFile(DemoPerson.HANAKO).resolveSibling("history-1");
+    HistoryKey key = new HistoryKey("history-1", Files.readString(keyFile).strip(), Optional.empty());
     try (Stream<Path> files = Files.walk(sandbox.configuration().resolveSibling("evidence"))) {
       return files
           .filter(Files::isRegularFile)
           .map(SecretSearch::text)
+          .map(stored -> key.decrypt(stored.getBytes(StandardCharsets.ISO_8859_1)).map(plain -> new String(plain, StandardCharsets.ISO_8859_1)).orElse(stored))
           .collect(Collectors.joining("\n"));
     }
   }
