@@ -1,5 +1,6 @@
 package dev.tasuki.activities.tests.kubernetes;
 
+import java.util.regex.Pattern;
 import java.nio.file.Files;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.harness.TestTools;
@@ -30,8 +31,9 @@ record HelmChart(Path folder) {
   /** An example after {@code tasuki setup} has put real public keys into it. */
   Path exampleWithKeys(String name) throws IOException {
     String text =
-        Files.readString(example(name))
-            .replaceAll("\\w+TasukiSetupReplaces\\w+=", SigningKeys.make(name).publicText());
+        Pattern.compile("\\w+TasukiSetupReplaces\\w+=")
+            .matcher(Files.readString(example(name)))
+            .replaceAll(_ -> SigningKeys.make(name).publicText());
     return Files.writeString(folder.resolve(name + "-with-keys.yaml"), text);
   }
 
