@@ -1,6 +1,5 @@
 package dev.tasuki.e2e;
 
-import dev.tasuki.runs.signature.HistoryKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.journal.bundle.EvidenceBundle;
@@ -11,6 +10,7 @@ import dev.tasuki.journal.chain.ReadAhead;
 import dev.tasuki.journal.store.JournalFolder;
 import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.payload.PayloadStore;
+import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.values.json.Json;
@@ -123,12 +123,16 @@ public final class SecretSearch {
   /** All that lies there, one after the other, and decrypted where the history key can. */
   private static String payloads(Sandbox sandbox) throws IOException {
     Path keyFile = sandbox.tokenFile(DemoPerson.HANAKO).resolveSibling("history-1");
-    HistoryKey key = new HistoryKey("history-1", Files.readString(keyFile).strip(), Optional.empty());
+    HistoryKey key =
+        new HistoryKey("history-1", Files.readString(keyFile).strip(), Optional.empty());
     try (Stream<Path> files = Files.walk(sandbox.configuration().resolveSibling("evidence"))) {
       return files
           .filter(Files::isRegularFile)
           .map(SecretSearch::text)
-          .map(stored -> key.decrypt(stored.getBytes(StandardCharsets.ISO_8859_1)).map(plain -> new String(plain, StandardCharsets.ISO_8859_1)).orElse(stored))
+          .map(stored ->
+              key.decrypt(stored.getBytes(StandardCharsets.ISO_8859_1))
+                  .map(plain -> new String(plain, StandardCharsets.ISO_8859_1))
+                  .orElse(stored))
           .collect(Collectors.joining("\n"));
     }
   }

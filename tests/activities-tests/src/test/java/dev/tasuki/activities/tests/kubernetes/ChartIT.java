@@ -223,7 +223,11 @@ class ChartIT {
   @Test
   void theStandbysExampleRendersValidSettings() throws IOException {
     HelmChart chart = new HelmChart(folder);
- String rendered = chart.template("tasuki", List.of(chart.exampleWithKeys("production"), HelmChart.example("standby")))
+    String rendered =
+        chart
+            .template(
+                "tasuki",
+                List.of(chart.exampleWithKeys("production"), HelmChart.example("standby")))
             .ofSuccess();
     String settings =
         new KubernetesSerialization()

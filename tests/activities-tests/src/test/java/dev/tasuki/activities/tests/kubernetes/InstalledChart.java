@@ -21,13 +21,14 @@ record InstalledChart(Shop shop, Path folder) {
   String install(String example, String storageClass) throws IOException, InterruptedException {
     shop.restricted();
     provideVolume("payloads", storageClass);
- provideVolume("journal", storageClass);
+    provideVolume("journal", storageClass);
     Path here =
         Files.writeString(
             folder.resolve("here.yaml"),
             "pods: { nodeSelector: { kubernetes.io/hostname: %s } }".formatted(shop.node(1)));
     HelmChart chart = new HelmChart(folder);
- ProgramOutput rendered = chart.template(shop.namespace(), List.of(chart.exampleWithKeys(example), here));
+    ProgramOutput rendered =
+        chart.template(shop.namespace(), List.of(chart.exampleWithKeys(example), here));
     assertThat(rendered.code()).as(rendered.text()).isZero();
     ProgramOutput said =
         Kubectl.of(shop.plane(), folder)
