@@ -55,7 +55,7 @@ public final class LiteralInputs {
         Skeletons.expanded(each(layers, LiteralInputs::withFiles)),
         file ->
             rewritten(
-                withFiles(ShortForms.expanded(file)),
+                withFiles(asTyped(ShortForms.expanded(file))),
                 with -> each(strict(with), LiteralInputs::escaped)));
   }
 
@@ -106,6 +106,26 @@ public final class LiteralInputs {
       return new Entry(input.key(), replaced(text, TemplateText.escape(text.text())));
     }
     return input;
+  }
+
+  /** The same file, with a problem for each script that YAML has changed. */
+  private static YamlFile asTyped(YamlFile file) {
+    Problems problems = new Problems();
+    problems.addAll(file.problems());
+    var _ =
+        rewritten(
+            file,
+            with ->
+                each(
+                    with,
+                    input -> {
+                      if (FILE_KEYS.containsValue(input.name())
+                          && input.value() instanceof Scalar script) {
+                        ChangedByYaml.problem(script).ifPresent(problems::add);
+                      }
+                      return input;
+                    }));
+    return new YamlFile(file.source(), file.root(), problems.sorted());
   }
 
   private static YamlFile withFiles(YamlFile file) {

@@ -37,6 +37,17 @@ public final class ScalarLayout {
     return new ScalarLayout(content, from, to, written.or(() -> Optional.of(text)));
   }
 
+  /** The scalar as the file has it, with its quotes or the header of its block. */
+  public String source() {
+    return content.substring(from, to);
+  }
+
+  /** What follows the scalar in its last line. */
+  public String restOfLine() {
+    int end = content.indexOf('\n', to);
+    return content.substring(to, end < 0 ? content.length() : end);
+  }
+
   /**
    * Where a part of a scalar's text stands.
    *
