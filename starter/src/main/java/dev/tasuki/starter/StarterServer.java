@@ -26,7 +26,7 @@ public final class StarterServer implements AutoCloseable {
    * The maximum body size of an alert request. {@link BodyLimit} limits requests from users and
    * Slack.
    */
-  private static final int BODY_BYTES = 8 * 1024 * 1024;
+  static final int BODY_BYTES = 8 * 1024 * 1024;
 
   /** Slack's routes are Slack's own contract, and the management port's no part of the API. */
   private static final Pattern DESCRIBED = Pattern.compile(" /(api|alerts|openapi|[.]well-known)");

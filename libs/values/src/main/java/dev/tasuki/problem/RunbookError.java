@@ -165,6 +165,8 @@ public enum RunbookError {
       "TSK346",
       REFUSED,
       "A change or a loop would take a value that Tasuki has masked, shortened or re-encoded."),
+  UPLOAD_QUOTA(
+      "TSK348", REFUSED, "A user has uploaded as much as they may without starting a run with it."),
   AGENT_RATE("TSK349", REFUSED, "An AI agent has made as many runs and notes as it may for now."),
   INCIDENT_UNKNOWN("TSK350", USAGE, "No incident has this id, or the caller may not know of it."),
   INCIDENT_REFUSED(
@@ -248,6 +250,8 @@ public enum RunbookError {
   JOURNAL_DAMAGED("TSK521", REFUSED, "The journal or an evidence bundle is not as it was written."),
   ISSUER_UNREACHABLE("TSK530", UNREACHABLE, "The keys of an OpenID provider cannot be fetched."),
   ALERTS_DEFERRED("TSK540", UNREACHABLE, "Alerts cannot be taken now; send them again."),
+  STARTER_BUSY(
+      "TSK541", UNREACHABLE, "The starter is receiving too much at once; send the request again."),
   INTERNAL_ERROR("TSK901", INTERNAL, "An internal error of Tasuki.");
 
   private final String id;

@@ -61,8 +61,11 @@ final class FileRoutes {
     if (wrapped || name.filter(text -> !text.isBlank()).isEmpty()) {
       throw new RunbookException(RunbookError.USAGE_WRONG, Text.of("attachment.upload-usage"));
     }
-    byte[] content = body == null ? new byte[0] : read(name.get(), body);
-    return UploadAnswer.of(uploads.take(ApiAuthentication.personOf(request), name.get(), content));
+    return UploadAnswer.of(
+        uploads.take(
+            ApiAuthentication.personOf(request),
+            name.get(),
+            () -> body == null ? new byte[0] : read(name.get(), body)));
   }
 
   /** The server itself ends a body that is over its own limit. */

@@ -30,7 +30,7 @@ public final class HttpProblems {
   static MutableHttpResponse<ApiProblem> of(
       HttpStatus status, RunbookError error, Text detail, List<Text> differences) {
     MutableHttpResponse<ApiProblem> response = HttpResponse.status(status);
-    if (status == HttpStatus.SERVICE_UNAVAILABLE) {
+    if (status == HttpStatus.SERVICE_UNAVAILABLE || status == HttpStatus.TOO_MANY_REQUESTS) {
       response.header(HttpHeaders.RETRY_AFTER, RETRY_AFTER_SECONDS);
     }
     if (status == HttpStatus.UNAUTHORIZED) {
@@ -61,6 +61,9 @@ public final class HttpProblems {
     }
     if (error == RunbookError.UNAUTHENTICATED) {
       return HttpStatus.UNAUTHORIZED;
+    }
+    if (error == RunbookError.STARTER_BUSY) {
+      return HttpStatus.TOO_MANY_REQUESTS;
     }
     if (error == RunbookError.BODY_TOO_LARGE) {
       return HttpStatus.REQUEST_ENTITY_TOO_LARGE;

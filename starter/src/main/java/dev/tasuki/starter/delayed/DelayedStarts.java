@@ -130,6 +130,7 @@ public final class DelayedStarts {
     DelayedStartRecord order =
         new DelayedStartRecord(
             wanted.run(), requester, clock.instant(), wanted.at(), key, Json.write(pinned));
+    runs.keepFiles(allowed);
     if (temporal.add(wanted, signer.sign(order))) {
       record(requester, "start --at " + wanted.at(), wanted);
       return wanted;

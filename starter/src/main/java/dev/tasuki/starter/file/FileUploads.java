@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.RunEntries;
+import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.runs.file.FileHolder;
 import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.runs.file.RunFile;
@@ -12,9 +13,11 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.FileReference;
+import io.micronaut.scheduling.annotation.Scheduled;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Takes users' files, and hands them to the runs that are started with them. */
 @Singleton
@@ -22,11 +25,15 @@ public final class FileUploads {
   private static final int EARLIER_RUNS = 20;
 
   private final FileStore store;
+  private final UnusedUploads unused;
+  private final Allowances allowances;
   private final Journal journal;
   private final Clock clock;
 
-  FileUploads(PayloadStores payloads, Journal journal, Clock clock) {
+  FileUploads(PayloadStores payloads, Allowances allowances, Journal journal, Clock clock) {
     this.store = new FileStore(payloads.store());
+    this.unused = new UnusedUploads(store, clock);
+    this.allowances = allowances;
     this.journal = journal;
     this.clock = clock;
   }
@@ -34,10 +41,26 @@ public final class FileUploads {
   /**
    * Stores a file, with which only this person can start a first run.
    *
-   * @throws RunbookException as {@link FileStore#put}
+   * @param content is read only if the person may upload
+   * @throws RunbookException {@code NOT_ALLOWED}, and as {@link UnusedUploads#add}
    */
-  public FileReference take(Person person, String name, byte[] content) {
-    return store.put(name, content, FileHolder.uploader(person.name()));
+  public FileReference take(Person person, String name, Supplier<byte[]> content) {
+    if (!allowances.mayStartAnything(person)) {
+      throw new RunbookException(
+          RunbookError.NOT_ALLOWED, Text.of("attachment.no-right", person.name()));
+    }
+    byte[] bytes = content.get();
+    // Otherwise, uploads at the same moment would each find room in the quota.
+    synchronized (this) {
+      return unused.add(person.name(), name, bytes);
+    }
+  }
+
+  @Scheduled(initialDelay = "10m", fixedDelay = "1h")
+  void deleteExpired() {
+    if (store.store().isPresent()) {
+      unused.deleteExpired();
+    }
   }
 
   /**
@@ -52,6 +75,7 @@ public final class FileUploads {
       boolean allowed =
           start.alert().isEmpty()
               && (store.isHeldBy(file, FileHolder.uploader(person.name()))
+                  || (store.store().isPresent() && unused.has(person.name(), file))
                   || store.runsStartedWith(file, EARLIER_RUNS).stream().anyMatch(mayView));
       if (!allowed) {
         throw new RunbookException(
@@ -61,8 +85,15 @@ public final class FileUploads {
     }
   }
 
+  /** Keeps the uploads of a checked start from expiring. */
+  public void keep(RunStart start) {
+    RunFile.among(start.parameters())
+        .forEach(given -> unused.keep(start.accountable().name(), given.reference()));
+  }
+
   /** Makes the files of a checked start those of its run, and part of its evidence. */
   public void handOver(RunStart start) {
+    keep(start);
     for (RunFile given : RunFile.among(start.parameters())) {
       store.grant(given.reference(), FileHolder.startedWith(start.id()));
       journal.keep(

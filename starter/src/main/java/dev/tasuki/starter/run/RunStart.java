@@ -63,7 +63,7 @@ public record RunStart(
   }
 
   /** As {@link dev.tasuki.runs.signed.StartRecord#accountable}. */
-  Person accountable() {
+  public Person accountable() {
     return occasion.flatMap(Occasion::fix).map(FixOrigin::openedBy).orElse(requester);
   }
 }

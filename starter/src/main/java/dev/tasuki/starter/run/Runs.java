@@ -248,6 +248,11 @@ public final class Runs {
     return withOwnFiles(person, requests.allowed(person, request, requestId));
   }
 
+  /** Keeps the uploads of an {@link #allowed} start that has to wait. */
+  public void keepFiles(RunStart start) {
+    launcher.uploads().keep(start);
+  }
+
   private RunStart withOwnFiles(Person person, RunStart start) {
     launcher.uploads().check(person, start, run -> mayView(person, run));
     return start;

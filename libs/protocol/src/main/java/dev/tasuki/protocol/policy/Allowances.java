@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Authorizes operations on runs, by user, runbook and target. Executing always requires a rule. For
@@ -201,6 +202,14 @@ public final class Allowances {
   /** Whether there is any runbook that the person may do this with, anywhere. */
   public boolean mayAnything(Person person, Verb verb) {
     return !isClient(person) && grants(person, verb, _ -> true);
+  }
+
+  /** Whether the person may start any runbook in any mode. */
+  public boolean mayStartAnything(Person person) {
+    return isClient(person)
+        ? api.get().client(person.name()).filter(it -> !it.modes().isEmpty()).isPresent()
+        : Stream.of(Verb.DIAGNOSE, Verb.DRY_RUN, Verb.EXECUTE)
+            .anyMatch(verb -> mayAnything(person, verb));
   }
 
   /** The same on one target. */

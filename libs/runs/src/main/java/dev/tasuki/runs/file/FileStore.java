@@ -30,7 +30,7 @@ public record FileStore(Optional<SharedStore> store) {
   private static final Pattern KEY = Pattern.compile("[0-9a-f]{64}");
 
   @FunctionalInterface
-  private interface Access<T> {
+  public interface Access<T> {
     T apply(SharedStore store) throws IOException, PayloadStoreException;
   }
 
@@ -47,17 +47,22 @@ public record FileStore(Optional<SharedStore> store) {
    * @throws RunbookException {@code BODY_TOO_LARGE}
    */
   public FileReference put(String name, byte[] content, FileHolder holder) {
-    if (content.length > FileReference.MOST_BYTES) {
-      throw new RunbookException(RunbookError.BODY_TOO_LARGE, FileReference.tooLarge(name));
-    }
+    FileReference file = referenceTo(name, content);
     var _ = using(store -> store.put(content));
-    FileReference file = FileReference.of(name, content);
     grant(file, holder);
     return file;
   }
 
+  /** Throws {@code BODY_TOO_LARGE}. */
+  public static FileReference referenceTo(String name, byte[] content) {
+    if (content.length > FileReference.MOST_BYTES) {
+      throw new RunbookException(RunbookError.BODY_TOO_LARGE, FileReference.tooLarge(name));
+    }
+    return FileReference.of(name, content);
+  }
+
   public void grant(FileReference file, FileHolder holder) {
-    write(note(file, holder), holder.name());
+    write(note(file, holder), holder.name().getBytes(UTF_8));
   }
 
   public boolean isHeldBy(FileReference file, FileHolder holder) {
@@ -80,7 +85,7 @@ public record FileStore(Optional<SharedStore> store) {
 
   /** Lists a file among those that a run has returned. */
   public void addReturned(String run, String firstRunId, RunFile file) {
-    write(returned(run, firstRunId) + "/" + file.id(), Json.write(file));
+    write(returned(run, firstRunId) + "/" + file.id(), Json.write(file).getBytes(UTF_8));
   }
 
   /** The ids of those files, the newest first. */
@@ -95,7 +100,7 @@ public record FileStore(Optional<SharedStore> store) {
         : Optional.empty();
   }
 
-  static String key(String... parts) {
+  public static String key(String... parts) {
     return Json.digest(List.of(parts)).substring("sha256:".length());
   }
 
@@ -119,15 +124,16 @@ public record FileStore(Optional<SharedStore> store) {
     return using(store -> store.read(folder + "/" + key)).map(bytes -> new String(bytes, UTF_8));
   }
 
-  private void write(String name, String text) {
+  public void write(String name, byte[] content) {
     var _ =
         using(store -> {
-          store.write(name, text.getBytes(UTF_8));
+          store.write(name, content);
           return name;
         });
   }
 
-  private <T> T using(Access<T> access) {
+  /** Works on the store, and words its failures. */
+  public <T> T using(Access<T> access) {
     checkConfigured();
     SharedStore shared = store.orElseThrow();
     try {

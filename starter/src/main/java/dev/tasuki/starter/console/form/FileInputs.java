@@ -70,7 +70,7 @@ public final class FileInputs {
       if (file.field().startsWith(CHOSEN)) {
         references.put(
             file.field().substring(CHOSEN.length()),
-            uploads.take(visit.person(), file.name(), file.content()).written());
+            uploads.take(visit.person(), file.name(), file::content).written());
       }
     }
     return withStored(visit);
