@@ -74,7 +74,7 @@ final class Answers {
     if (report instanceof ExecutionReport.Failed(Text why, Optional<ActionAnswer> reported)
         && reported.isPresent()) {
       return reduced(new ExecutionReport.Succeeded(reported.get()), facts, call)
-                  instanceof ExecutionReport.Succeeded(ActionAnswer kept)
+                  instanceof ExecutionReport.Succeeded(ActionAnswer kept, _)
               && kept.flaw().isEmpty()
           ? new ExecutionReport.Failed(why, Optional.of(kept))
           : new ExecutionReport.Failed(why);
@@ -83,7 +83,8 @@ final class Answers {
       return report;
     }
     try {
-      return new ExecutionReport.Succeeded(reduced(succeeded.answer(), facts, call));
+      return new ExecutionReport.Succeeded(
+          reduced(succeeded.answer(), facts, call), succeeded.note());
     } catch (RunbookException e) {
       return new ExecutionReport.Failed(e.text());
     }

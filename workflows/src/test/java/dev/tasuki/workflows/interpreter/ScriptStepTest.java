@@ -110,6 +110,20 @@ final class ScriptStepTest {
   }
 
   @Test
+  void theRunSaysThatALogIsMissing() {
+    Optional<Text> note = Optional.of(Text.of("script-output.log-missing", "s", "web-1"));
+    World world =
+        script()
+            .reports(
+                SCRIPT,
+                new ExecutionReport.Succeeded(new ActionAnswer(new TreeMap<>(), true), note))
+            .go();
+
+    assertThat(world.ended(RunState.DONE).view().progress().notes())
+        .anyMatch(it -> it.contains("on web-1 is missing"));
+  }
+
+  @Test
   void aLostStartIsFollowedAndNotRepeated() {
     script().loses(SCRIPT).loses(FOLLOW).go().pass(SECOND).hasRan("s").ended(RunState.DONE);
   }

@@ -30,7 +30,7 @@ final class LogWriter {
   private final List<OutputLine> lines;
   private ScriptLog written;
   private long number;
-  private boolean warned;
+  private boolean failed;
 
   LogWriter(Optional<ScriptLogs> logs, ScriptLog earlier) {
     this.logs = logs;
@@ -77,13 +77,19 @@ final class LogWriter {
         logs.get().write(log);
       }
       written = log;
+      failed = false;
     } catch (IOException e) {
-      if (!warned) {
+      if (!failed) {
         LOG.warn("The output of {} cannot be shown: {}", log.step(), CauseText.of(e).english());
       }
-      warned = true;
+      failed = true;
     }
     return log;
+  }
+
+  /** Whether the store lacks the latest state of the log. */
+  boolean hasFailed() {
+    return failed;
   }
 
   /** An attempt that was given up may still be running, and must not undo its successor's work. */

@@ -105,6 +105,11 @@ public final class OutputRecording implements AutoCloseable {
     return file.orElseThrow().values(mask, handOn);
   }
 
+  /** After {@link #finish}, whether the store has refused the log or its end. */
+  public boolean isLogMissing() {
+    return log.hasFailed();
+  }
+
   /** One output after {@link #finish}, declared or not, and not masked. */
   public Optional<String> written(String name) {
     return file.orElseThrow().text(name);

@@ -102,7 +102,8 @@ final class ScriptWatch implements AutoCloseable {
             ? result(ended.exitCode(), output)
             : new ExecutionReport.Failed(
                 withLastLines(
-                    Text.of("execution.exit-code", handle.place(), ended.exitCode()), output),
+                        Text.of("execution.exit-code", handle.place(), ended.exitCode()), output)
+                    .then(missingLog()),
                 reported(ended.exitCode(), output));
       }
       case ScriptState.Stopped _ -> {
@@ -127,7 +128,7 @@ final class ScriptWatch implements AutoCloseable {
    */
   private Optional<ActionAnswer> reported(long exitCode, RecordedOutput output) {
     return session.input instanceof RunScript.Input
-            && result(exitCode, output) instanceof ExecutionReport.Succeeded(ActionAnswer answer)
+            && result(exitCode, output) instanceof ExecutionReport.Succeeded(ActionAnswer answer, _)
             && answer.output().get("outputs") instanceof Map<?, ?> outputs
             && !outputs.isEmpty()
             && outputs.keySet().containsAll(session.input.declaredOutputs().keySet())
@@ -166,13 +167,20 @@ final class ScriptWatch implements AutoCloseable {
               handle.place());
       return new ExecutionReport.Succeeded(
           new ActionAnswer(Json.tree(result), session.input instanceof RunScript.Input)
-              .withAlterations(recording.alterations(outputs)));
+              .withAlterations(recording.alterations(outputs)),
+          missingLog());
     } catch (RunbookException e) {
       if (e.error() != RunbookError.TARGET_INVALID) {
         throw e;
       }
       return new ExecutionReport.Failed(e.text());
     }
+  }
+
+  private Optional<Text> missingLog() {
+    return Optional.of(
+            Text.of("script-output.log-missing", session.attempt.call().step(), handle.place()))
+        .filter(_ -> recording.isLogMissing());
   }
 
   static Text withLastLines(Text what, RecordedOutput output) {

@@ -31,7 +31,16 @@ public sealed interface ExecutionReport {
     }
   }
 
-  record Succeeded(ActionAnswer answer) implements ExecutionReport {}
+  /**
+   * It ran to its end.
+   *
+   * @param note what the run should tell its readers, such as that the log is missing
+   */
+  record Succeeded(ActionAnswer answer, Optional<Text> note) implements ExecutionReport {
+    public Succeeded(ActionAnswer answer) {
+      this(answer, Optional.empty());
+    }
+  }
 
   /**
    * It ran and failed, so it may have changed things.

@@ -174,7 +174,10 @@ final class Executions {
     }
     switch (report) {
       case ExecutionReport.Running running -> running(node, execution, running);
-      case ExecutionReport.Succeeded succeeded -> results.answered(node, succeeded.answer());
+      case ExecutionReport.Succeeded succeeded -> {
+        succeeded.note().ifPresent(run::note);
+        results.answered(node, succeeded.answer());
+      }
       case ExecutionReport.Failed it -> {
         step.tries.fail();
         step.calls.fail(RunbookError.SCRIPT_FAILED);
