@@ -30,7 +30,8 @@
   <label class="field">
     <span>${input.label()}@if(!input.required() && !filter) <small>${words.text("web.optional")}</small>@endif</span>
     @if(input.type().equals("area"))
-      <textarea name="${input.name()}" rows="2" required="${input.required()}">${value}</textarea>
+      <%-- A browser drops the first line end of a text area. --%>
+      <textarea name="${input.name()}" rows="2" required="${input.required()}">${value.startsWith("\n") ? "\n" + value : value}</textarea>
     @elseif(input.type().equals("moment"))
       <input type="datetime-local" name="${input.name()}" value="${value}" required="${input.required()}" step="${value.length() > "2027-01-01T00:00".length() ? "any" : null}">
       <input type="hidden" name="${input.name() + FormValues.ZONE}" value="${words.zone().getId()}">

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.type.DurationText;
+import dev.tasuki.values.type.ListText;
 import dev.tasuki.values.type.MomentText;
 import dev.tasuki.values.type.ValueType;
 import java.util.List;
@@ -49,9 +50,7 @@ final class TypedText {
     if (written.isPresent()) {
       return written.get();
     }
-    return text.isBlank()
-        ? List.of()
-        : List.of(text.split(",", -1)).stream().map(item -> read(list.of(), item.strip())).toList();
+    return ListText.read(text).stream().map(item -> read(list.of(), item)).toList();
   }
 
   private static Optional<Object> json(String text) {

@@ -7,6 +7,7 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.FileReference;
+import dev.tasuki.values.type.ListText;
 import dev.tasuki.values.type.MomentText;
 import dev.tasuki.values.type.SizeUnit;
 import dev.tasuki.values.type.ValueType;
@@ -87,14 +88,12 @@ public sealed interface ParameterReading {
     List<?> items =
         switch (given) {
           case List<?> list -> list;
-          case String text when text.isBlank() -> List.of();
-          case String text -> List.of(text.split(",", -1));
+          case String text -> ListText.read(text);
           default -> Collections.singletonList(given);
         };
     List<Object> values = new ArrayList<>();
     for (Object item : items) {
-      Object bare = item instanceof String text ? text.strip() : item;
-      switch (scalar(parameter.of().orElse(ParameterType.STRING), bare)) {
+      switch (scalar(parameter.of().orElse(ParameterType.STRING), item)) {
         case Good good -> values.add(good.json());
         case Bad bad -> {
           return new Bad(Text.of("expected.every", bad.expected()));
@@ -184,12 +183,17 @@ public sealed interface ParameterReading {
   private static ParameterReading number(Object given) {
     return switch (given) {
       case Double value when Double.isFinite(value) -> new Good(value);
-      case Long value -> new Good(value.doubleValue());
-      case Integer value -> new Good(value.doubleValue());
-      case String text when text.matches("[+-]?\\d{1,18}(\\.\\d{1,18})?") ->
-          new Good(Double.parseDouble(text));
+      case Long _, Integer _ -> exactly(given.toString());
+      case String text when text.matches("[+-]?\\d{1,19}(\\.\\d{1,18})?") -> exactly(text);
       default -> new Bad(Text.of("expected.number"));
     };
+  }
+
+  private static ParameterReading exactly(String digits) {
+    double value = Double.parseDouble(digits);
+    return BigDecimal.valueOf(value).compareTo(new BigDecimal(digits)) == 0
+        ? new Good(value)
+        : new Bad(Text.of("expected.number.exact"));
   }
 
   private static ParameterReading bool(Object given) {

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ParameterValuesTest {
   private static final RunbookDefinition RUNBOOK =
@@ -49,6 +50,41 @@ final class ParameterValuesTest {
           .runbook()
           .orElseThrow()
           .definition();
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "acme,globex,",
+        "acme\nglobex\n",
+        "\uFEFFacme \r\n,\r\n\u3000globex",
+        "[\"acme\", \"globex\"]"
+      })
+  void aTypedListHasNoBlankItem(String typed) {
+    assertThat(ParameterValues.check(RUNBOOK, Map.of("node", "n1", "nodes", typed)).valid())
+        .containsEntry("nodes", List.of("acme", "globex"));
+  }
+
+  @Test
+  void aNumberThatWouldLoseDigitsIsRefused() {
+    for (Object share : List.of("12345678901234567.89", 9_007_199_254_740_993L)) {
+      assertThat(ParameterValues.check(RUNBOOK, Map.of("node", "n1", "share", share)).complaints())
+          .singleElement()
+          .asString()
+          .contains("share");
+    }
+    assertThat(ParameterValues.check(RUNBOOK, Map.of("node", "n1", "share", "0.10")).valid())
+        .containsEntry("share", 0.1);
+  }
+
+  @Test
+  void theItemsOfAGivenListAreNotTrimmed() {
+    assertThat(
+            ParameterValues.check(RUNBOOK, Map.of("node", "n1", "nodes", List.of(" acme")))
+                .complaints())
+        .singleElement()
+        .extracting(ParameterValues.Complaint::parameter)
+        .isEqualTo("nodes");
+  }
 
   @ParameterizedTest
   @CsvSource({

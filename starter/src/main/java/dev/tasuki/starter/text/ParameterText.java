@@ -8,6 +8,7 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.FileReference;
+import dev.tasuki.values.type.ListText;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,27 +33,42 @@ public final class ParameterText {
     return form.fields().stream().map(field -> parameter(field, language)).toList();
   }
 
-  /** The value of a field that is filled in; a list has an item in each line. */
-  public static Object read(Parameter parameter, List<String> given) {
-    return parameter.type() == ParameterType.LIST
-        ? given.stream()
-            .flatMap(String::lines)
-            .filter(line -> !line.isBlank())
-            .map(line -> tidy(parameter, line))
-            .toList()
-        : tidy(parameter, given.getFirst());
+  /**
+   * The value of a field that a form has shown. A field shows its default, so a text or a list that
+   * is cleared is empty. Any other empty field gives no value.
+   */
+  public static Optional<Object> read(Parameter parameter, String typed) {
+    boolean list = parameter.type() == ParameterType.LIST;
+    String text = tidy(parameter, typed);
+    if (list ? text.isBlank() : text.isEmpty()) {
+      boolean canBeEmpty = list || (isFreeText(parameter) && parameter.choices().isEmpty());
+      if (!canBeEmpty || parameter.defaultValue().isEmpty()) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(list ? ListText.read(text) : text);
+  }
+
+  /** What the field of this value holds. */
+  public static String write(Parameter parameter, Object value) {
+    List<String> texts = texts(parameter, value);
+    if (parameter.type() != ParameterType.LIST) {
+      return String.join("\n", texts);
+    }
+    return texts.isEmpty() && parameter.defaultValue().isEmpty() ? "[]" : ListText.write(texts);
+  }
+
+  private static boolean isFreeText(Parameter parameter) {
+    return itemType(parameter) == ParameterType.STRING || itemType(parameter) == ParameterType.TEXT;
   }
 
   /** Reads {@code ５分} as {@code 5m}; free text stays as it is. */
   public static String tidy(Parameter parameter, String typed) {
-    ParameterType type = itemType(parameter);
-    if (type == ParameterType.STRING
-        || type == ParameterType.TEXT
-        || FileReference.parse(typed).isPresent()) {
+    if (isFreeText(parameter) || FileReference.parse(typed).isPresent()) {
       return typed;
     }
-    String narrow = narrow(typed);
-    return type == ParameterType.DURATION
+    String narrow = narrow(typed).strip();
+    return itemType(parameter) == ParameterType.DURATION
         ? narrow
             .replace("時間", "h")
             .replaceAll("日間?", "d")
@@ -81,8 +97,7 @@ public final class ParameterText {
     List<?> items =
         switch (value) {
           case List<?> list -> list;
-          case String text when parameter.type() == ParameterType.LIST ->
-              List.of(text.split(",", -1));
+          case String text when parameter.type() == ParameterType.LIST -> ListText.read(text);
           default -> List.of(value);
         };
     return items.stream().map(item -> text(parameter, item)).toList();

@@ -276,6 +276,31 @@ final class OutputRecordingTest {
     print(out, "done\n");
 
     assertThat(out.finish(NO_OUTPUTS, true)).isEqualTo(new RecordedOutput("done\n", "", false, ""));
+    assertThat(out.isLogMissing()).isTrue();
+  }
+
+  @Test
+  void aLogThatTheStoreTakesAtLastIsNotMissing() throws IOException {
+    folder = Files.createFile(folder.resolve("not-yet-a-folder"));
+    OutputRecording out = open(worker(), SECRET, Map.of());
+    print(out, "done\n");
+    Files.delete(folder);
+
+    assertThat(out.finish(NO_OUTPUTS, true).evidence()).isNotEmpty();
+    assertThat(out.isLogMissing()).isFalse();
+  }
+
+  @Test
+  void linesAreTrimmedAndBlankOnesDropped() {
+    OutputRecording out =
+        open(
+            worker(),
+            SECRET,
+            Map.of("tenants", new DeclaredOutput(DeclaredOutput.Type.LINES, false)));
+    var _ =
+        out.finish("tenants<<END\n\uFEFFacme\r\n   \nglobex, inc \nEND\n".getBytes(UTF_8), true);
+
+    assertThat(out.outputs()).containsEntry("tenants", List.of("acme", "globex, inc"));
   }
 
   private ScriptRecorder worker() {

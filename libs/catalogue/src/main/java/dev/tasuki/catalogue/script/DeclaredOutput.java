@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.script;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.type.ListText;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.type.Values;
 import java.math.BigDecimal;
@@ -27,7 +28,7 @@ public record DeclaredOutput(Type type, boolean optional) {
     INT,
     NUMBER,
     BOOL,
-    /** A list of the lines that are not empty. */
+    /** A list of the lines that are not blank, each trimmed. */
     LINES,
     JSON,
     /** The result holds a reference in place of the value. */
@@ -73,7 +74,7 @@ public record DeclaredOutput(Type type, boolean optional) {
             word.matches("(?i)true|false")
                 ? Optional.of(Boolean.parseBoolean(word))
                 : Optional.empty();
-        case LINES -> Optional.of(text.lines().filter(line -> !line.isEmpty()).toList());
+        case LINES -> Optional.of(ListText.lines(text));
         case JSON ->
             Optional.<Object>ofNullable(
                     Json.mapper()

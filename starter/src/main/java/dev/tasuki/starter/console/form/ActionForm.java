@@ -69,6 +69,6 @@ public record ActionForm(
     }
     return input.type().equals("ticks")
         ? String.join("\n", posted.ticked(input.name()))
-        : posted.get(input.name());
+        : posted.exact(input.name()).orElse("");
   }
 }

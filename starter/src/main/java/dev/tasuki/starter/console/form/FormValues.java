@@ -59,6 +59,11 @@ public record FormValues(SortedMap<String, String> values) {
     return values.getOrDefault(name, "").strip();
   }
 
+  /** With its white space; empty if the form has no such field. */
+  public Optional<String> exact(String name) {
+    return Optional.ofNullable(values.get(name));
+  }
+
   public Optional<String> find(String name) {
     return Optional.of(get(name)).filter(value -> !value.isEmpty());
   }
@@ -131,7 +136,9 @@ public record FormValues(SortedMap<String, String> values) {
     values.keySet().stream()
         .filter(name -> name.startsWith(prefix))
         .forEach(name ->
-            find(name).ifPresent(value -> found.put(name.substring(prefix.length()), value)));
+            exact(name)
+                .filter(value -> !value.isEmpty())
+                .ifPresent(value -> found.put(name.substring(prefix.length()), value)));
     return found;
   }
 

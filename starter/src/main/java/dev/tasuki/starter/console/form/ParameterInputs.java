@@ -1,9 +1,12 @@
 package dev.tasuki.starter.console.form;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.text.ParameterText;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.type.MomentText;
 import java.time.Instant;
 import java.util.List;
@@ -15,6 +18,12 @@ import java.util.stream.Stream;
 
 /** The parameters of a runbook, or the fields of its forms, as inputs, and back. */
 public final class ParameterInputs {
+  /**
+   * The hidden field with the values that a form began with, as JSON. A field cannot show every
+   * value exactly, so one that the user has not edited stands for its value here.
+   */
+  public static final String GIVEN = "given";
+
   private static final String PREFIX = "value.";
 
   private ParameterInputs() {}
@@ -26,13 +35,28 @@ public final class ParameterInputs {
         .toList();
   }
 
-  /** Reads the submitted parameters. Empty fields are omitted so that defaults apply. */
+  /** Reads the submitted parameters. */
   public static SortedMap<String, Object> read(List<Parameter> parameters, FormValues form) {
     SortedMap<String, Object> values = new TreeMap<>();
+    Map<String, Object> given = given(form);
     for (Parameter parameter : parameters) {
-      read(parameter, form).ifPresent(value -> values.put(parameter.name(), value));
+      Optional<String> typed = form.exact(PREFIX + parameter.name());
+      Optional.ofNullable(given.get(parameter.name()))
+          .filter(value ->
+              typed.equals(
+                  Optional.of(ParameterText.write(parameter, value).replaceAll("\r\n?", "\n"))))
+          .or(() -> read(parameter, form))
+          .ifPresent(value -> values.put(parameter.name(), value));
     }
     return values;
+  }
+
+  private static Map<String, Object> given(FormValues form) {
+    try {
+      return Json.tree(Json.mapper().readValue(form.find(GIVEN).orElse("{}"), ObjectNode.class));
+    } catch (JsonProcessingException _) {
+      throw form.wrong(GIVEN);
+    }
   }
 
   private static Optional<Object> read(Parameter parameter, FormValues form) {
@@ -47,7 +71,7 @@ public final class ParameterInputs {
         && form.find(name + FormValues.ZONE).isPresent()) {
       return form.picked(name).map(Instant::toString);
     }
-    return form.find(name).map(text -> ParameterText.read(parameter, List.of(text)));
+    return form.exact(name).flatMap(text -> ParameterText.read(parameter, text));
   }
 
   /** The ticked choices come first, so that a list keeps its order. */
@@ -65,8 +89,16 @@ public final class ParameterInputs {
   private static Input input(Parameter parameter, Optional<Object> given, PageWords words) {
     String name = PREFIX + parameter.name();
     List<String> choices = ParameterText.texts(parameter, parameter.choices());
+    String text =
+        given
+            .or(parameter::defaultValue)
+            .map(value -> ParameterText.write(parameter, value))
+            .orElse("");
     Input input;
-    if (parameter.type() == ParameterType.LIST || parameter.type() == ParameterType.TEXT) {
+    if (parameter.type() == ParameterType.LIST
+        || parameter.type() == ParameterType.TEXT
+        || text.contains("\n")
+        || text.contains("\r")) {
       input = Input.area(name, parameter.name());
     } else if (parameter.type() == ParameterType.BOOL) {
       input =
@@ -93,9 +125,7 @@ public final class ParameterInputs {
         parameter.type() == ParameterType.TIMESTAMP
             && choices.isEmpty()
             && (initial.isEmpty() || at.isPresent());
-    return (calendar
-            ? Input.moment(name, parameter.name(), at, words)
-            : input.holding(String.join("\n", initial)))
+    return (calendar ? Input.moment(name, parameter.name(), at, words) : input.holding(text))
         .requiredIf(parameter.required())
         .withHint(ParameterText.hint(parameter, calendar || !choices.isEmpty(), words.language()));
   }

@@ -41,6 +41,7 @@ import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.StartChoices;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.text.ParameterText;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -148,6 +149,7 @@ final class StartRoutes {
     ActionForm form =
         ActionForm.of("plan", words.text("web.plan.show"))
             .primary()
+            .carrying(ParameterInputs.GIVEN, Json.write(startable.renamed(given.parameters())))
             .asking(runbook.target() == TargetKind.NONE ? List.of() : List.of(target))
             .asking(
                 FileInputs.among(
@@ -254,7 +256,7 @@ final class StartRoutes {
     ActionForm whole = form;
     for (String name : filled.values().keySet()) {
       if (!Set.of("do", "token", "click", "definition", "confirm").contains(name)) {
-        whole = whole.carrying(name, filled.get(name));
+        whole = whole.carrying(name, filled.exact(name).orElseThrow());
       }
     }
     return whole;

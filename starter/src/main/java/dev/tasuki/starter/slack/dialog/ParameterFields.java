@@ -8,6 +8,7 @@ import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.InputElement.Option;
 import dev.tasuki.starter.text.ParameterText;
+import dev.tasuki.values.type.ListText;
 import dev.tasuki.values.type.MomentText;
 import java.net.URL;
 import java.util.List;
@@ -35,17 +36,14 @@ final class ParameterFields {
    */
   static Block of(
       PersonRequest visit, Parameter parameter, Optional<Object> given, boolean onCluster) {
-    List<String> initial =
-        given
-            .or(parameter::defaultValue)
-            .map(value -> ParameterText.texts(parameter, value))
-            .orElse(List.of());
-    if (parameter.type() == ParameterType.FILE && initial.isEmpty()) {
+    if (parameter.type() == ParameterType.FILE && given.or(parameter::defaultValue).isEmpty()) {
       return Block.Context.of(visit.text("dialog.parameter.file", parameter.name()));
     }
     boolean picked = !parameter.choices().isEmpty() || parameter.type() == ParameterType.TIMESTAMP;
     return Block.Input.of(
-            idOf(parameter.name()), parameter.name(), element(visit, parameter, initial, onCluster))
+            idOf(parameter.name()),
+            parameter.name(),
+            element(visit, parameter, given.or(parameter::defaultValue), onCluster))
         .withHint(
             parameter.asksForFile()
                 ? visit.text("dialog.parameter.file.hint")
@@ -53,13 +51,17 @@ final class ParameterFields {
         .optionalIf(!parameter.required());
   }
 
-  /** What was filled in; an empty field is left out, so that its default counts. */
+  /** What was filled in. */
   static SortedMap<String, Object> read(PersonRequest visit, List<Parameter> parameters) {
     SortedMap<String, Object> values = new TreeMap<>();
     for (Parameter parameter : parameters) {
-      List<String> given = visit.request().values(idOf(parameter.name()));
-      if (!given.isEmpty()) {
-        values.put(parameter.name(), ParameterText.read(parameter, given));
+      String field = idOf(parameter.name());
+      List<String> given = visit.request().exact(field);
+      if (visit.request().has(field)) {
+        ParameterText.read(
+                parameter,
+                visit.request().isPicked(field) ? ListText.write(given) : String.join("", given))
+            .ifPresent(value -> values.put(parameter.name(), value));
       }
     }
     return values;
@@ -77,7 +79,8 @@ final class ParameterFields {
   }
 
   private static InputElement element(
-      PersonRequest visit, Parameter parameter, List<String> initial, boolean onCluster) {
+      PersonRequest visit, Parameter parameter, Optional<Object> value, boolean onCluster) {
+    List<String> initial = value.map(it -> ParameterText.texts(parameter, it)).orElse(List.of());
     boolean several = parameter.type() == ParameterType.LIST;
     List<String> choices =
         ParameterText.texts(parameter, parameter.choices()).stream().distinct().toList();
@@ -94,7 +97,7 @@ final class ParameterFields {
     if (source.isPresent() && initial.stream().allMatch(Option::fits)) {
       return InputElement.loading(source.get(), several, initial);
     }
-    String text = String.join("\n", initial);
+    String text = value.map(it -> ParameterText.write(parameter, it)).orElse("");
     if (text.length() > LONGEST) {
       throw Declined.usage("dialog.too-long");
     }
@@ -131,7 +134,9 @@ final class ParameterFields {
           SECRET,
           FILE,
           ATTACHMENT ->
-          InputElement.line(text);
+          text.contains("\n")
+              ? InputElement.line(text).with("multiline", true)
+              : InputElement.line(text);
     };
   }
 

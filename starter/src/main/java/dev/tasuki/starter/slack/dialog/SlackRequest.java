@@ -104,6 +104,21 @@ public record SlackRequest(JsonNode json) {
 
   /** The values of a field; none where it is empty. */
   List<String> values(String field) {
+    return exact(field).stream().map(String::strip).filter(value -> !value.isEmpty()).toList();
+  }
+
+  /** Whether the form had this field, filled in or not. */
+  boolean has(String field) {
+    return json.at("/view/state/values").has(field);
+  }
+
+  /** Whether its values were picked from a menu. */
+  boolean isPicked(String field) {
+    return !json.at("/view/state/values").path(field).findValues("selected_options").isEmpty();
+  }
+
+  /** The values of a field, with their white space. */
+  List<String> exact(String field) {
     JsonNode state =
         json.at("/view/state/values")
             .path(field)
@@ -112,10 +127,7 @@ public record SlackRequest(JsonNode json) {
             .orElse(MissingNode.getInstance());
     return state.hasNonNull("selected_date_time")
         ? List.of(Instant.ofEpochSecond(state.path("selected_date_time").asLong()).toString())
-        : state.findValues("value").stream()
-            .map(value -> value.asText("").strip())
-            .filter(value -> !value.isEmpty())
-            .toList();
+        : state.findValues("value").stream().map(value -> value.asText("")).toList();
   }
 
   String field(String name) {

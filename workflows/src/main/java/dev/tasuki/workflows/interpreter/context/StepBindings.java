@@ -6,6 +6,7 @@ import dev.tasuki.protocol.activity.Keeping;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
@@ -152,8 +153,7 @@ public final class StepBindings {
             known.remove(name);
           }
         });
-    return ParameterValues.bind(
-        block.parameters(), ParameterValues.check(block.parameters(), known).values());
+    return ParameterValues.bind(block.parameters(), check(block.parameters(), known).values());
   }
 
   private SortedMap<String, Object> runVariable() {
@@ -283,6 +283,35 @@ public final class StepBindings {
     };
   }
 
+  /** Reads the values of parameters or of a form's fields by the rules of this run. */
+  public ParameterValues.Checked check(List<Parameter> parameters, Map<String, Object> given) {
+    SortedMap<String, Object> values = ParameterValues.renamed(parameters, given);
+    if (!run.memory.follows(RuleChange.PARAMETERS_ARRIVE_AS_GIVEN)) {
+      for (Parameter it : parameters) {
+        values.computeIfPresent(it.name(), (_, value) -> asBefore(it.type(), it.of(), value));
+      }
+    }
+    return ParameterValues.check(parameters, values);
+  }
+
+  /** Older rules split a text at each comma, trim the items of a list, and round a number. */
+  private static Object asBefore(ParameterType type, Optional<ParameterType> of, Object value) {
+    boolean list = type == ParameterType.LIST;
+    if (list && value instanceof String text && !text.isBlank()) {
+      return asBefore(type, of, List.of(text.split(",", -1)));
+    }
+    if (list && value instanceof List<?> items) {
+      return items.stream()
+          .map(it -> it instanceof String text ? text.strip() : it)
+          .map(it -> asBefore(of.orElse(ParameterType.STRING), Optional.empty(), it))
+          .toList();
+    }
+    return type == ParameterType.NUMBER
+            && String.valueOf(value).matches("[+-]?\\d{1,19}(\\.\\d{1,18})?")
+        ? Double.valueOf(value.toString())
+        : value;
+  }
+
   /** Returns the references in an expression, or in a JSON tree of templates. */
   public static SortedSet<Reference> read(Object tree) {
     return References.ofTemplates(tree);
@@ -293,10 +322,10 @@ public final class StepBindings {
    *
    * @throws RunbookException listing every invalid parameter
    */
-  public static SortedMap<String, Object> given(
+  public SortedMap<String, Object> given(
       List<Parameter> parameters, SortedMap<String, Object> with, Bindings around) {
     SortedMap<String, Object> given = byName(Expressions.renderTree(with, around));
-    ParameterValues.Checked checked = ParameterValues.check(parameters, given);
+    ParameterValues.Checked checked = check(parameters, given);
     if (!checked.ok()) {
       throw new RunbookException(
           RunbookError.PARAMETER_INVALID,

@@ -130,7 +130,7 @@ final class AskSteps {
     close(node);
     form.state = FormMemory.State.ANSWERED;
     form.by = Optional.of(answer.person().name());
-    SortedMap<String, Object> json = ParameterValues.check(form.fields, answer.fields()).values();
+    SortedMap<String, Object> json = run.scope.check(form.fields, answer.fields()).values();
     form.answered = Optional.of(answer.at());
     form.answer = new TreeMap<>(json);
     setResult(node, ask, json, form.by);

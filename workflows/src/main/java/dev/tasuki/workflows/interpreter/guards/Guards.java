@@ -10,7 +10,6 @@ import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
-import dev.tasuki.workflows.interpreter.context.StepBindings;
 import dev.tasuki.workflows.interpreter.context.Walk;
 import dev.tasuki.workflows.interpreter.state.Hold;
 import dev.tasuki.workflows.interpreter.state.PremiseMemory;
@@ -168,7 +167,7 @@ public final class Guards {
             .guards()
             .get(run.tree.guards(origin).indexOf(guard) - covers(origin).indexOf(cover));
     step.inputs.bind(
-        StepBindings.given(run.tree.guard(guard).parameters(), use.with(), run.scope.of(cover)));
+        run.scope.given(run.tree.guard(guard).parameters(), use.with(), run.scope.of(cover)));
     step.inside.enter();
   }
 

@@ -166,7 +166,9 @@ public enum RuleChange {
   /** Before, a {@code finally} silently kept an input that a responder had replaced in a change. */
   FINALLY_FITS_ITS_CHANGES(11),
   /** Before, a step was repeated if its own probe, such as {@code http.probe}, got no answer. */
-  FAILED_PROBE_ASKS(11);
+  FAILED_PROBE_ASKS(11),
+  /** Before, the items of a list were trimmed, blank ones were kept, and a number was rounded. */
+  PARAMETERS_ARRIVE_AS_GIVEN(11);
 
   /** The change id under which a history records the rules of its run. */
   public static final String MARKER = "tasuki-semantics";

@@ -21,7 +21,7 @@ final class Blocks {
     try {
       run.step(node)
           .inputs
-          .bind(StepBindings.given(block.parameters(), block.with(), run.scope.of(node)));
+          .bind(run.scope.given(block.parameters(), block.with(), run.scope.of(node)));
       run.step(node).inputs.markAltered(run.altered.of(node, block.with()));
     } catch (RunbookException e) {
       run.ends.fail(node, e);

@@ -21,7 +21,6 @@ import dev.tasuki.workflows.interpreter.context.CauseDoubts;
 import dev.tasuki.workflows.interpreter.context.LeftOpenWarnings;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
-import dev.tasuki.workflows.interpreter.context.StepBindings;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
@@ -66,7 +65,7 @@ final class ChildSteps {
       }
       PinnedRunbook child = pinned(id, run.target(node));
       memory.inputs.bind(
-          StepBindings.given(child.definition().parameters(), step.with(), run.scope.of(node)));
+          run.scope.given(child.definition().parameters(), step.with(), run.scope.of(node)));
       start(node, step, memory, child);
     } catch (RunbookException e) {
       run.ends.fail(node, e);
