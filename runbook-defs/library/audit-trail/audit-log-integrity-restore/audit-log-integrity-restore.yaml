@@ -102,7 +102,7 @@ steps:
     gate: >-
       Restore ${counted(vars.damaged - vars.gone, "file")} of s3://${params.bucket}/${params.folder} and its digests to ${vars.good}? No
       version is deleted. Files that were delivered after that time are not touched, even if they were altered.
-    foreach: { in: ["${params.folder}", "${vars.digests}"], as: folder }
+    foreach: { in: "distinct([params.folder, vars.digests])", as: folder }
     steps:
       - id: restore
         title: Restore ${folder}

@@ -65,7 +65,7 @@ act:
         undo: { none: Git needs the fix however the pause ends. }
   - id: rounds
     title: Wait until Git no longer has the fault
-    foreach: { in: [1, 1, 1, 2, 2, 7, 14], as: days, max: 7 }
+    foreach: { in: [1, 1, 1, 2, 2, 7, 14], as: days, max: 7, repeats: Each item is the length of one wait. }
     steps:
       - id: round
         run: autosync-await

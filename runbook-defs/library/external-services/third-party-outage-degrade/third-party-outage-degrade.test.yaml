@@ -4,6 +4,7 @@ given:
   params: { deadLetters: pay-dlq, steady: 5s }
   answers:
     url: { queueUrl: "https://sqs.example/1/pay" }
+    partner/dead/url: { queueUrl: "https://sqs.example/1/pay-dlq" }
     read: { attributes: { QueueArn: arn, ApproximateNumberOfMessages: "12", MessageRetentionPeriod: "345600" } }
     tags: { tags: { "tasuki:partner-url": "https://pay.example/health" } }
     answers: { reachable: true, status: 503 }

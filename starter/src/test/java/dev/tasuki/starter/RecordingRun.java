@@ -80,7 +80,7 @@ public final class RecordingRun implements DynamicWorkflow {
 
     @Override
     public Rerun failedItems() {
-      return new Rerun(view().id(), new TreeMap<>(), List.of(), List.of(), 0, List.of());
+      return new Rerun(view().id(), new TreeMap<>(), List.of(), List.of(), 0, List.of(), List.of());
     }
 
     @Override

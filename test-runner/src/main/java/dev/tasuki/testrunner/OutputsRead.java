@@ -1,5 +1,9 @@
 package dev.tasuki.testrunner;
 
+import java.util.Collections;
+import dev.tasuki.runbook.outline.FieldUse;
+import java.util.IdentityHashMap;
+import java.util.Set;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
@@ -25,16 +29,29 @@ final class OutputsRead {
    */
   private final SortedSet<String> shown = new TreeSet<>();
 
+  /** The changes whose failure, if their output reports one, the runbook deals with. */
+  private final Set<Step> judged = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  private final PinnedRunbook runbook;
+
   OutputsRead(PinnedRunbook runbook) {
+    this.runbook = runbook;
     of(runbook.definition());
     runbook.runbooks().values().forEach(this::of);
   }
 
   private void of(RunbookDefinition definition) {
     List<Expression> more = new ArrayList<>(definition.outputs().values());
-    List<PlacedStep> placedSteps = Outline.of(definition).placedSteps();
+    Outline outline = Outline.of(definition);
+    List<PlacedStep> placedSteps = outline.placedSteps();
     for (PlacedStep placed : placedSteps) {
       add(StepReads.of(placed.step()));
+      if (placed.step() instanceof Step.Action action) {
+        List<String> telling = runbook.facts(action.action(), action.with()).failureFields().telling();
+        if (!telling.isEmpty() && new FieldUse(definition, outline).readsOutput(placed, telling)) {
+          judged.add(action);
+        }
+      }
       if (placed.step() instanceof Step.Block block) {
         more.addAll(block.outputs().values());
       }
@@ -55,6 +72,11 @@ final class OutputsRead {
     references.stream()
         .filter(reference -> reference.root().equals("steps"))
         .forEach(reference -> names.add(reference.name()));
+  }
+
+  /** Whether the runbook reads the field in which this change reports a failure. */
+  boolean judges(StepPath path) {
+    return path.step().filter(judged::contains).isPresent();
   }
 
   boolean reads(StepPath path) {

@@ -212,6 +212,12 @@ final class SimulatedHandlers {
         instanceof Map<?, ?> fields) {
       fields.forEach((field, value) -> output.put(String.valueOf(field), value));
     }
+    if (paths.find(path).filter(read::judges).isEmpty()) {
+      // A change succeeds unless the case says otherwise.
+      facts.failureFields().flags().stream()
+          .filter(it -> !says.output().containsKey(it))
+          .forEach(it -> output.replace(it, false, true));
+    }
     Map<String, Object> given = asOfAWorker(path, call, facts, output);
     if (facts.name().equals("aws.call")) {
       given = AbsentFields.noted(given, says.output());

@@ -69,14 +69,14 @@ final class StepChanges {
         && (is.atMost() > was.atMost()
             || is.max() > was.max()
             || is.stopAfter() > was.stopAfter()
-            || !is.waves().equals(was.waves())
+            || !is.waves().equals(was.waves()) || (is.repeats().isPresent() && was.repeats().isEmpty())
             || (is.tolerate().isPresent() && !is.tolerate().equals(was.tolerate())))) {
       findings.add(
           ChangeKind.BOUND,
           path,
           Text.of("meaning.loop.widened"),
           DiffLines.ofTrees(bounds(was), bounds(is)));
-      List.of("atMost", "max", "stopAfter", "waves", "tolerate")
+      List.of("atMost", "max", "stopAfter", "waves", "tolerate", "repeats")
           .forEach(key -> findings.explain(old, key));
     }
     if (!target(old).equals(target(now)) && after.acts(now)) {
@@ -93,6 +93,7 @@ final class StepChanges {
         new TreeMap<>(
             Map.of("at-most", loop.atMost(), "max", loop.max(), "stop-after", loop.stopAfter()));
     loop.tolerate().ifPresent(count -> bounds.put("tolerate", count.text()));
+loop.repeats().ifPresent(why -> bounds.put("repeats", why));
     if (!loop.waves().isEmpty()) {
       bounds.put("waves", loop.waves().stream().map(ItemCount::text).toList());
     }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "rerun-failed",
     description = {
-      "Starts a new run on the failed, unreachable and skipped items of a run that has ended.",
+      "Starts a new run on the unfinished items of an ended run: failed, skipped, undone or not run.",
       "It asks for its own approval, and says which changes have already run on them."
     })
 public final class RerunFailedCommand extends OneRunCommand {

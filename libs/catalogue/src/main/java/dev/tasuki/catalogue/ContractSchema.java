@@ -115,8 +115,6 @@ public record ContractSchema(List<Input> inputs, ValueType output, List<Output> 
    *
    * @param max length of a text, list or map
    * @param words the only values of a text, where they are known; else empty
-   * @param left what may be so although the step is done, if this field alone says it; see {@link
-   *     SaysWhatIsLeft}
    * @param fields where {@code type} is a record or a list of records
    */
   public record Output(
@@ -126,7 +124,7 @@ public record ContractSchema(List<Input> inputs, ValueType output, List<Output> 
       String example,
       Optional<String> max,
       List<String> words,
-      Optional<String> left,
+      
       List<Output> fields) {
     private static final Pattern WORDS =
         Pattern.compile("`?[\\w-]+`?(?:, `?[\\w-]+`?)* or `?[\\w-]+`?\\.");
@@ -138,7 +136,7 @@ public record ContractSchema(List<Input> inputs, ValueType output, List<Output> 
     }
 
     public Output withType(ValueType other) {
-      return new Output(name, other, description, example, max, words, left, fields);
+      return new Output(name, other, description, example, max, words, fields);
     }
 
     /**

@@ -143,9 +143,7 @@ final class SchemaReader {
             one.description(),
             one.example(),
             one.max(),
-            List.of(),
-            Optional.empty(),
-            List.of());
+            List.of(), List.of());
   }
 
   private static Output output(RecordComponent component) {
@@ -158,8 +156,7 @@ final class SchemaReader {
         describe.map(Describe::example).orElse(""),
         bounds.map(Bounds::max).filter(text -> !text.isEmpty()),
         answers(component, describe),
-        Optional.ofNullable(component.getAnnotation(SaysWhatIsLeft.class))
-            .map(SaysWhatIsLeft::value),
+        
         inner(component.getGenericType()).map(SchemaReader::outputs).orElse(List.of()));
   }
 

@@ -46,9 +46,7 @@ public sealed interface VariantAnswer {
                   list.description(),
                   "[]",
                   Optional.of("5000"),
-                  List.of(),
-                  Optional.empty(),
-                  list.each().outputs()));
+                  List.of(), list.each().outputs()));
       case OfFields of -> of.fields();
       case Anything any -> List.of();
     };

@@ -12,7 +12,6 @@ import dev.tasuki.runbook.check.input.ScriptsFit;
 import dev.tasuki.runbook.check.input.TriggersFill;
 import dev.tasuki.runbook.check.safety.BranchesApart;
 import dev.tasuki.runbook.check.safety.CalledFilesBound;
-import dev.tasuki.runbook.check.safety.CleanupItemsSeen;
 import dev.tasuki.runbook.check.safety.CoversUsed;
 import dev.tasuki.runbook.check.safety.DraftReviewed;
 import dev.tasuki.runbook.check.safety.DrainsCordoned;
@@ -63,7 +62,6 @@ public final class RunbookChecker {
           inRunbooks(new PremiseSaid()),
           everywhere(new TimeoutsSuffice()),
           inRunbooks(new DrainsCordoned()),
-          everywhere(new CleanupItemsSeen()),
           everywhere(new GapsSeen()),
           everywhere(new StepsReachable()),
           inRunbooks(new BranchesApart()),

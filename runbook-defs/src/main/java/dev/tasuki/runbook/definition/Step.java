@@ -236,6 +236,7 @@ public sealed interface Step {
    * @param waves how many items each wave has; the last size is repeated. Empty for a single wave
    * @param tolerate how many items may fail without holding the run or counting for {@code
    *     stopAfter}
+   * @param repeats why its list may have equal items, although it changes things
    */
   record Loop(
       Head head,
@@ -249,8 +250,7 @@ public sealed interface Step {
       Optional<Template> timeout,
       OnTimeout onTimeout,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ItemCount> waves,
-      Optional<ItemCount> tolerate)
-      implements Composite {
+      Optional<ItemCount> tolerate, Optional<String> repeats) implements Composite {
     public Loop {
       steps = List.copyOf(steps);
       waves = List.copyOf(waves);
@@ -279,8 +279,7 @@ public sealed interface Step {
           cover,
           timeout,
           onTimeout,
-          List.of(),
-          Optional.empty());
+          List.of(), Optional.empty(), Optional.empty());
     }
 
     /** The size of each wave of so many items. */
@@ -306,7 +305,7 @@ public sealed interface Step {
 
     public Loop copy(Head head, Cover cover, List<Step> steps) {
       return new Loop(
-          head, in, as, atMost, max, stopAfter, steps, cover, timeout, onTimeout, waves, tolerate);
+          head, in, as, atMost, max, stopAfter, steps, cover, timeout, onTimeout, waves, tolerate, repeats);
     }
   }
 

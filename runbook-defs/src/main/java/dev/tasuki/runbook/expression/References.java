@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.expression;
 
+import java.util.ArrayList;
 import dev.tasuki.runbook.definition.Expression;
 import java.util.Collections;
 import java.util.List;
@@ -28,21 +29,28 @@ public final class References {
   /** Of all templates and expressions in a JSON tree. */
   public static SortedSet<Reference> ofTemplates(Object jsonTree) {
     SortedSet<Reference> all = new TreeSet<>();
+    expressionsIn(jsonTree).forEach(it -> all.addAll(of(it)));
+    return all;
+  }
+
+  /** The texts of all expressions in a JSON tree, also of those in templates. */
+  public static List<String> expressionsIn(Object jsonTree) {
+    List<String> all = new ArrayList<>();
     switch (jsonTree) {
-      case Expression expression -> all.addAll(of(expression.text()));
+      case Expression expression -> all.add(expression.text());
       case String text -> {
         for (TemplateText.Part part : TemplateText.parse(text).parts()) {
           if (part instanceof TemplateText.Code code) {
-            all.addAll(of(code.text()));
+            all.add(code.text());
           }
         }
       }
       case Map<?, ?> map ->
           map.forEach((key, value) -> {
-            all.addAll(ofTemplates(key.toString()));
-            all.addAll(ofTemplates(value));
+            all.addAll(expressionsIn(key.toString()));
+            all.addAll(expressionsIn(value));
           });
-      case List<?> list -> list.forEach(item -> all.addAll(ofTemplates(item)));
+      case List<?> list -> list.forEach(item -> all.addAll(expressionsIn(item)));
       default -> {}
     }
     return all;

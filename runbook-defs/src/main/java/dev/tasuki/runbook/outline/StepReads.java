@@ -1,5 +1,7 @@
 package dev.tasuki.runbook.outline;
 
+import java.util.ArrayList;
+import java.util.List;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.FinishFinding;
@@ -16,11 +18,18 @@ import java.util.TreeSet;
 
 /** Which variables the own keys of a step name; not those of steps inside it. */
 public final class StepReads {
-  private final SortedSet<Reference> found = new TreeSet<>();
+  private final List<String> found = new ArrayList<>();
 
   private StepReads() {}
 
   public static SortedSet<Reference> of(Step step) {
+    SortedSet<Reference> all = new TreeSet<>();
+    expressions(step).forEach(it -> all.addAll(References.of(it)));
+    return all;
+  }
+
+  /** The texts of the expressions in its own keys. */
+  static List<String> expressions(Step step) {
     StepReads reads = new StepReads();
     reads.templates(step.head().title());
     step.head().when().ifPresent(reads::expression);
@@ -124,7 +133,7 @@ public final class StepReads {
   }
 
   private void tree(Object jsonTree) {
-    found.addAll(References.ofTemplates(jsonTree));
+    found.addAll(References.expressionsIn(jsonTree));
   }
 
   private void expressions(Collection<Expression> expressions) {
@@ -132,6 +141,6 @@ public final class StepReads {
   }
 
   private void expression(Expression expression) {
-    found.addAll(References.of(expression.text()));
+    found.add(expression.text());
   }
 }

@@ -65,7 +65,7 @@ public enum StepKey {
   FOREACH(
       "foreach",
       Where.GROUP,
-      "Runs the steps for each item: { in, as, at-most, max, stop-after, waves, tolerate }."),
+      "Runs the steps for each item: { in, as, at-most, max, stop-after, waves, tolerate, repeats }."),
   OTHERWISE("otherwise", Where.CHOOSE, "The steps if no case holds; may be []."),
   MESSAGE("message", Where.ASSERT, "The message that is shown if it does not hold.");
 

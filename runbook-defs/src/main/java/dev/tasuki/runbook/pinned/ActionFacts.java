@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.pinned;
 
+import dev.tasuki.catalogue.FailureFields;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Inverse;
@@ -84,6 +85,11 @@ public record ActionFacts(
   /** See {@link ContractFacts#boundByApproval}. */
   public boolean boundByApproval() {
     return risk.changes() || !approvalFacts.isEmpty() || repeat == Repeat.ATTACH;
+  }
+
+  /** The fields of its output that can say that it has failed. */
+  public FailureFields failureFields() {
+    return FailureFields.of(name, risk, output);
   }
 
   /** Whether it is one of the shipped {@link Notifications}. */

@@ -267,7 +267,8 @@ final class StepSchema {
                     "The size of each wave; the last is repeated.",
                     itemCount("Items, or a share of them.")),
                 "tolerate",
-                itemCount("The items that may fail without holding the run, or their share."))));
+                itemCount("The items that may fail without holding the run, or their share."),
+ "repeats", text("Why a loop that changes things may have equal items. Approvers see it."))));
     definitions.put(
         "case",
         object(

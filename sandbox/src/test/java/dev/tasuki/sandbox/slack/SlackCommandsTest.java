@@ -145,7 +145,7 @@ final class SlackCommandsTest {
     alice.command("rerun-failed " + Views.RUN);
     alice.awaitWindow("asks for its own approval");
     alice.submit();
-    assertThat(alice.awaitTold("is started on the failed items").text())
+    assertThat(alice.awaitTold("is started on the unfinished items").text())
         .contains(Views.RUN + "-again");
   }
 

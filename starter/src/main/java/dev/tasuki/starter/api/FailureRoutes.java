@@ -58,7 +58,7 @@ final class FailureRoutes {
     return new FixAnswer(start.request(), start.started());
   }
 
-  /** Starts a new run on the failed items of one that has ended. */
+  /** Starts a new run on the unfinished items of one that has ended. */
   @Post("/runs/{id}/rerun-failed")
   @Consumes(MediaType.ALL)
   StartAnswer rerun(HttpRequest<?> request, String id) {

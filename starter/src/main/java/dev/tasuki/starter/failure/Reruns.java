@@ -19,7 +19,7 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 
-/** Starts a new run on the loop items that have failed in an ended one. */
+/** Starts a new run on the loop items that an ended one has not finished. */
 @Singleton
 public final class Reruns {
   private static final int MOST_ATTEMPTS = 20;

@@ -542,7 +542,7 @@ paths:
       - $ref: "#/components/parameters/Run"
     post:
       operationId: rerunFailedItems
-      summary: Starts a new run on the failed loop items of an ended run. Only for members
+      summary: Starts a new run on the unfinished loop items of an ended run. Only for members
       responses:
         "200":
           description: The new run, or an earlier such run that is open or has changed something

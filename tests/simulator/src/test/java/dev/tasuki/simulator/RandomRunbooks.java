@@ -10,6 +10,8 @@ import java.util.SplittableRandom;
 
 /** Writes the runbooks of a seed. It tries again until {@code tasuki check} accepts them. */
 final class RandomRunbooks {
+  static final String EQUAL_ITEMS = "['a', 'b', 'a']";
+
   private static final int DEEPEST = 3;
 
   private final SplittableRandom random;
@@ -58,6 +60,9 @@ final class RandomRunbooks {
       }
       if (seed % 3 == 0) {
         writer.addDiagnoses();
+      }
+      if (seed % 90 >= 80) {
+        writer.spoilLists();
       }
       Plan plan = new Plan(writer.files);
       if (plan.errors.isEmpty()) {
@@ -125,6 +130,15 @@ final class RandomRunbooks {
         if (step.has("gate") && step.has("action") && chance(50)) {
           diagnoseIn(step.withArray("guards"));
         }
+      }
+    }
+  }
+
+  /** Empties the lists of some loops, and gives others equal items. */
+  private void spoilLists() {
+    for (JsonNode each : files.findValues("foreach")) {
+      if (chance(70)) {
+        ((ObjectNode) each).put("in", any("['a'].filter(it, it == run.id)", EQUAL_ITEMS));
       }
     }
   }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Plays fixed seeds, and in the long suite a million runs. See docs/develop/simulator.md. */
 @Tag(LongSuite.SIMULATOR)
 final class RandomStoriesTest {
-  private static final int USUAL_PLANS = 80;
+  private static final int USUAL_PLANS = 90;
   private static final int PLANS_OF_A_BATCH = 500;
   private static final long PLANS_BETWEEN_SHARES = 1_000_000;
 

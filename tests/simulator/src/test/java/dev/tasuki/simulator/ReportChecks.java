@@ -1,5 +1,7 @@
 package dev.tasuki.simulator;
 
+import dev.tasuki.runbook.outline.Outline;
+import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
@@ -19,6 +21,13 @@ import java.util.stream.Stream;
 record ReportChecks(Scene scene, RunView view) {
   void check(boolean wasLeft) {
     effects().forEach(this::checkTry);
+    effects()
+        .flatMap(it -> Outline.loops(scene.plan.written(it.step())).stream())
+        .forEach(loop ->
+            require(
+                !((Step.Loop) loop.step()).in().text().equals(RandomRunbooks.EQUAL_ITEMS),
+                "a loop has made a change although it has equal items",
+                loop));
     for (StepId item : scene.statements.leftOut) {
       require(
           scene.targets.effects.stream()

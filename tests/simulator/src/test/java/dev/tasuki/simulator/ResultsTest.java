@@ -65,6 +65,18 @@ final class ResultsTest {
   }
 
   @Test
+  void aChangeThatReportsItsFailureInAFieldIsListedAsFailed() throws IOException {
+    RunView end =
+        end(
+            play(
+                "{ id: set, action: store.token, with: { host: a, value: x }, on-failure: continue }",
+                "'first set store.token #1': fails-halfway 2"));
+
+    assertThat(end.results().caveat()).contains("incomplete");
+    assertThat(end.changes()).extracting(RunChange::outcome).containsExactly(ChangeTry.FAILED);
+  }
+
+  @Test
   void aSkippedHostIsNamedAndNothingAboutItIsGreen() throws IOException {
     RunView end = end(play(fleet(NO_UNDO), THEN + "skip 1"));
     RunCard card = RunCard.of(end, ENGLISH);

@@ -86,11 +86,22 @@ final class SimulatedActions {
         List.of(),
         Stream.of(inputs).map(SimulatedActions::text).toList(),
         risk.changes()
-            ? List.of(text("receipt"))
+            ? outputsOfChange(name)
             : List.of(text("text"), DeclaredAction.field("ready", new ValueType.Bool())),
         name.startsWith("store.")
             ? new ActionOrigin.Bundled(risk.changes() ? "store.Change" : "store.Read")
             : new ActionOrigin.PluginJar(Path.of("plugin.jar"), "sha256:0", "Change"));
+  }
+
+  /** Whether the change can report a failure in its output. */
+  static boolean hasFlag(String action) {
+    return action.matches("store\\.(token|probe|safe)(-back)?");
+  }
+
+  private static List<ContractSchema.Input> outputsOfChange(String name) {
+    return hasFlag(name)
+        ? List.of(text("receipt"), DeclaredAction.field("ok", new ValueType.Bool()))
+        : List.of(text("receipt"));
   }
 
   private static ContractSchema.Input text(String name) {

@@ -98,8 +98,20 @@ public final class SimulatedHandlers {
                   attempt.call().target().name(), Interruptions.length(delivery.degree()));
               attempt.fence();
             }
-            return Map.of("receipt", scene.targets.change(request));
+            if (SimulatedActions.hasFlag(contract.name())
+                && delivery.has(Fault.FAILS_HALFWAY)
+                && delivery.degree() % 2 == 0) {
+              Effect effect = scene.targets.answerTo(request);
+              return output(effect.receipt, effect.whole);
+            }
+            return output(scene.targets.change(request), true);
           });
+    }
+
+    private Map<String, Object> output(String receipt, boolean ok) {
+      return SimulatedActions.hasFlag(contract.name())
+          ? Map.of("receipt", receipt, "ok", ok)
+          : Map.of("receipt", receipt);
     }
 
     @Override
@@ -115,7 +127,7 @@ public final class SimulatedHandlers {
       }
       return found.size() == 1 && found.getFirst().whole
           ? new ProbeAnswer.Happened(
-              new ActionAnswer(Json.tree(new Output(found.getFirst().receipt)), true))
+              new ActionAnswer(Json.tree(output(found.getFirst().receipt, true)), true))
           : new ProbeAnswer.CannotTell("The target is in between.");
     }
   }

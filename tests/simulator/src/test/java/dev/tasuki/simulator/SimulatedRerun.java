@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A new run on the failed items of an ended one, and what the targets may see of it. */
+/** A new run on the unfinished items of an ended one, and what the targets may see of it. */
 record SimulatedRerun(SimulatedTemporal temporal, String first, Rerun failed) {
   private static final String PREFIX = "again-";
   private static final Pattern INDEX = Pattern.compile("\\.(\\d+)(?=/)");

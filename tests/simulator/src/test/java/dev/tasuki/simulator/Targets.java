@@ -77,13 +77,19 @@ final class Targets {
 
   /** Sends a request to an API, and returns the receipt. */
   String change(Effect.Request request) {
+    Effect effect = answerTo(request);
+    if (!effect.whole) {
+      throw error(RunbookError.TARGET_INVALID);
+    }
+    return effect.receipt;
+  }
+
+  /** The same for an API that also answers normally if the change has failed. */
+  Effect answerTo(Effect.Request request) {
     boolean halfway = scene.worker.delivery().has(Fault.FAILS_HALFWAY);
     List<Effect> answer = new ArrayList<>();
     send(request, () -> answer.add(apply(request, !halfway)));
-    if (!answer.getFirst().whole) {
-      throw error(RunbookError.TARGET_INVALID);
-    }
-    return answer.getFirst().receipt;
+    return answer.getFirst();
   }
 
   Effect apply(Effect.Request request, boolean whole) {

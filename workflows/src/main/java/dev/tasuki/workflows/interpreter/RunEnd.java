@@ -122,7 +122,7 @@ final class RunEnd {
   }
 
   RunOrder.Finish withWarning(Text ofForgottenChanges) {
-    run.memory.leftOpen.put("", ofForgottenChanges);
+    run.memory.leftOpen.put(LeftOpenWarnings.FORGOTTEN, ofForgottenChanges);
     return result(run.memory.ending.orElseThrow(), true);
   }
 

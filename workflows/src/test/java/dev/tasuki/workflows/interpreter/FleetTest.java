@@ -92,7 +92,7 @@ final class FleetTest {
             Optional.empty(),
             OnTimeout.HOLD,
             Stream.of(waves.split(" ")).flatMap(it -> ItemCount.parse(it).stream()).toList(),
-            ItemCount.parse(tolerate)));
+            ItemCount.parse(tolerate), Optional.empty()));
   }
 
   private static World reporting(PinnedRunbook runbook, ExecutionReport... reports) {
@@ -271,7 +271,7 @@ final class FleetTest {
 
     World second = World.rerunning(first, runbook).go().askedAt("each", 1);
     assertThat(rows(folded(second)))
-        .anyMatch(it -> it.endsWith("1 change has already run on them: h1: s."));
+        .anyMatch(it -> it.contains("1 change has already run on them: h1: s."));
     assertThat(
             second.approve(World.HANAKO).hasRan("each.0/s", "each.0/next").lastCall(SCRIPT).input())
         .containsEntry("host", "h1");

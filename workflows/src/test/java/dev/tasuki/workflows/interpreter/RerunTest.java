@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.interpreter;
 
+import dev.tasuki.runs.view.RunView;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.gatedGroup;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.head;
@@ -27,7 +28,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Which items a new run on the failed items takes, and what its request says of them. */
+/** Which items a new run on the unfinished items takes, and what its request says of them. */
 final class RerunTest {
   private static final ExecutionReport DONE =
       new ExecutionReport.Succeeded(new ActionAnswer(new TreeMap<>(), true));
@@ -47,7 +48,7 @@ final class RerunTest {
         Optional.empty(),
         OnTimeout.HOLD,
         List.of(),
-        ItemCount.parse(tolerate));
+        ItemCount.parse(tolerate), Optional.empty());
   }
 
   private static Step script(String id, String host) {
@@ -68,6 +69,16 @@ final class RerunTest {
     return World.rerunning(first, runbook).go().view().open().approvals().getFirst();
   }
 
+  private static World rerun(World first, PinnedRunbook runbook, ExecutionReport... reports) {
+    World world = World.rerunning(first, runbook);
+    Stream.of(reports).forEach(it -> world.reports("script", it));
+    return world.go().approve(World.HANAKO);
+  }
+
+  private static World aborted(World world) {
+    return world.abort(world.view().open().held().getFirst().path(), false).ended(RunState.ABORTED);
+  }
+
   private static List<String> hosts(OpenApproval request) {
     return request.steps().stream().map(it -> String.valueOf(it.input().get("host"))).toList();
   }
@@ -84,6 +95,53 @@ final class RerunTest {
     assertThat(reporting(runbook, DONE, FAILED).objects())
         .contains("h1", "h2")
         .doesNotContain("h3");
+  }
+
+  @Test
+  void anAbortedRolloutIsFinishedAndTheRequestAndTheResultNameWhatIsLeftOut() {
+    PinnedRunbook runbook =
+        gated(loop("host", "['w1', 'w2', 'w3', 'w4', 'w5', 'w6']", "", script("s", "${host}")));
+    World first = aborted(reporting(runbook, DONE, DONE, DONE, FAILED));
+    String leftOut = "it leaves out 3 items that were done or are new in the list: w1, w2, w3.";
+
+    OpenApproval request = again(first, runbook);
+    RunView end = rerun(first, runbook, DONE, DONE, DONE).ended(RunState.DONE).view();
+
+    assertThat(hosts(request)).containsExactly("w4", "w5", "w6");
+    assertThat(request.ask()).endsWith(" (3/6)");
+    assertThat(said(request).getFirst()).endsWith("It covers 3 of 6 items; " + leftOut);
+    assertThat(end.result().english()).isEqualTo("hosts: this run covered 3 of 6 items; " + leftOut);
+    assertThat(end.results().caveat()).isEmpty();
+  }
+
+  @Test
+  void aLoopThatHadNotBegunTakesItsWholeListAndOneWithoutUnfinishedItemsIsRepeated() {
+    PinnedRunbook runbook =
+        gated(
+            loop("db", "['d1']", "", script("r", "${db}")),
+            loop("stop", "['h1', 'h2', 'h3']", "", script("s", "stop ${stop}")),
+            loop("start", "['h1', 'h2', 'h3']", "", script("t", "start ${start}")));
+
+    OpenApproval request = again(aborted(reporting(runbook, DONE, DONE, FAILED)), runbook);
+
+    assertThat(hosts(request))
+        .containsExactly("d1", "stop h2", "stop h3", "start h1", "start h2", "start h3");
+    assertThat(said(request).getFirst()).contains("runs on its whole list again");
+    assertThat(said(request).getLast()).contains("had not begun");
+  }
+
+  @Test
+  void aRerunOfARerunTakesNoItemThatTheFirstRunHasFinished() {
+    PinnedRunbook runbook =
+        gated(
+            loop("stop", "['h1', 'h2', 'h3']", "1", script("s", "stop ${stop}")),
+            loop("start", "['h1', 'h2', 'h3']", "1", script("t", "start ${start}")));
+    World first = reporting(runbook, DONE, FAILED, DONE, DONE, DONE, FAILED).ended(RunState.DONE);
+
+    World second = aborted(rerun(first, runbook, FAILED, FAILED));
+
+    assertThat(hosts(again(second, runbook)))
+        .containsExactly("stop h2", "stop h3", "start h2", "start h3");
   }
 
   @Test
@@ -110,7 +168,7 @@ final class RerunTest {
   }
 
   @Test
-  void aLoopWithoutAFailedItemSaysThatItIsRepeatedAndLeavesOutAnUnknownOutcome() {
+  void anUnknownOutcomeIsLeftOutByNameAndMakesTheResultIncomplete() {
     PinnedRunbook runbook =
         gated(
             loop("db", "['d1', 'd2']", "1", script("s", "${db}")),
@@ -118,10 +176,11 @@ final class RerunTest {
     World first = reporting(runbook, FAILED, DONE, DONE, LOST).pass(Duration.ofMinutes(1));
     String unknown = first.view().open().held().getFirst().path();
     OpenApproval request = again(first.abort(unknown, false).ended(RunState.ABORTED), runbook);
+World second = rerun(first, runbook, DONE, DONE).ended(RunState.DONE);
+assertThat(second.view().results().caveat()).contains(RunState.INCOMPLETE);
 
-    assertThat(hosts(request)).containsExactly("d1", "w1", "w3");
-    assertThat(said(request).getFirst()).contains("1 item whose outcome is unknown");
-    assertThat(said(request).getLast()).contains("runs on its whole list again");
+    assertThat(hosts(request)).containsExactly("d1", "w3");
+    assertThat(said(request).getLast()).contains("1 item whose outcome is unknown: w2");
   }
 
   @Test
@@ -131,6 +190,6 @@ final class RerunTest {
     OpenApproval request = again(first, gated(loop("host", "['h2', 'h3']", "2", update)));
 
     assertThat(hosts(request)).containsExactly("h2");
-    assertThat(said(request).getFirst()).endsWith("1 failed item that is no longer in the list.");
+    assertThat(said(request).getFirst()).endsWith("1 unfinished item that is no longer in the list; it leaves out 1 item that was done or is new in the list: h3.");
   }
 }

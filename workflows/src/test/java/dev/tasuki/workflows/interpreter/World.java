@@ -148,7 +148,7 @@ final class World extends Seen<World> {
         Optional.of(new Occasion("", false).fixing(origin)));
   }
 
-  /** A run that is limited to the failed items of another. */
+  /** A run that is limited to the unfinished items of another. */
   static World rerunning(World first, PinnedRunbook runbook) {
     Occasion occasion = new Occasion("", false).limitedTo(first.machine.now().failedItems());
     return new World(

@@ -9,7 +9,6 @@ import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.SaysWhatIsLeft;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
@@ -158,7 +157,6 @@ public final class RunAutomation {
           @Bounds(max = "64")
           String executionId,
       @Describe(value = "It succeeded.", example = "true")
-          @SaysWhatIsLeft("the automation may have failed")
           boolean ok,
       @Describe(value = "Success, Failed, TimedOut or Cancelled.", example = "Success")
           @Bounds(max = "64")

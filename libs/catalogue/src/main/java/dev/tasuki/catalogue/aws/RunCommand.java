@@ -8,7 +8,6 @@ import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.SaysWhatIsLeft;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.TypeName;
 import java.time.Duration;
@@ -80,7 +79,6 @@ public final class RunCommand {
           @Bounds(max = "64")
           String commandId,
       @Describe(value = "It succeeded on all instances.", example = "true")
-          @SaysWhatIsLeft("the command may have failed")
           boolean ok,
       @Describe(
               value = "One entry for each instance.",

@@ -241,8 +241,6 @@ public record DeclaredAction(
         field.description(),
         field.example(),
         field.max(),
-        field.words(),
-        Optional.empty(),
-        field.fields().stream().map(DeclaredAction::output).toList());
+        field.words(), field.fields().stream().map(DeclaredAction::output).toList());
   }
 }

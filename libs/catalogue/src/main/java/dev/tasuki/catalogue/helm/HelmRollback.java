@@ -8,7 +8,6 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
-import dev.tasuki.catalogue.SaysWhatIsLeft;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.kubernetes.RunJob;
@@ -16,7 +15,7 @@ import java.time.Duration;
 
 /**
  * {@code helm.rollback}: runs {@code helm rollback --wait} in a Job, which runs once even if the
- * worker fails. A Helm failure is a normal result ({@code ok} is false). The release may then be
+ * worker fails. A Helm failure is reported in the result ({@code ok} is false). The release may then be
  * partly rolled back; {@code helm.history} shows its state.
  */
 public final class HelmRollback {
@@ -56,7 +55,6 @@ public final class HelmRollback {
       @Describe(
               value = "helm succeeded: the release is at that revision's state.",
               example = "true")
-          @SaysWhatIsLeft("helm may have failed")
           boolean ok,
       @Describe(
               value = "Why the Job ended otherwise; empty if it did not.",

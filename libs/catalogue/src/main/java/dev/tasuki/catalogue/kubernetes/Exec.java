@@ -8,7 +8,6 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.SaysWhatIsLeft;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
@@ -107,7 +106,6 @@ public final class Exec {
   @TypeName("kubernetes.Exec.Output")
   public record Output(
       @Describe(value = "It ended with exit code 0.", example = "true")
-          @SaysWhatIsLeft("the command may have failed")
           boolean succeeded,
       @Describe(value = "Exit code; -1 if there is none.", example = "0") long exitCode,
       @Describe(

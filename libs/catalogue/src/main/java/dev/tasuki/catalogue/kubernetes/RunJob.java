@@ -9,7 +9,6 @@ import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.SaysWhatIsLeft;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.TypeName;
 import java.time.Duration;
@@ -102,7 +101,6 @@ public final class RunJob {
       @Describe(value = "False if a lost attempt of this step had begun it.", example = "true")
           boolean changed,
       @Describe(value = "It ended with exit code 0.", example = "true")
-          @SaysWhatIsLeft("the Job may have failed")
           boolean succeeded,
       @Describe(value = "Exit code of its program; -1 if there is none.", example = "0")
           long exitCode,

@@ -27,7 +27,8 @@ import java.util.TreeMap;
  * @param variables the values other than {@code result} that the expressions read, encoded by
  *     {@link Kept}; {@code now} is the start of the attempt
  * @param evidence the title under which the input and the full result are stored as evidence
- * @param forUndo the fields that the step's undo takes, which are kept in any case
+ * @param forUndo the fields that are kept in any case: those that the step's undo takes, and those
+ *     that report a failure
  * @param altered the altered parts of {@code variables}
  */
 public record Keeping(

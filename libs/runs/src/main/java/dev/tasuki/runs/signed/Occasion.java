@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param triage present for a diagnosis that the triage started
  * @param agent the AI agent that started the run, such as {@code api:holmes}
  * @param fix present for the fix of a diagnosis
- * @param rerun present for a run that takes only the failed items of another
+ * @param rerun present for a run that takes only the unfinished items of another
  */
 public record Occasion(
     String incident,

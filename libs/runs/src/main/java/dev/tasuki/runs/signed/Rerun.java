@@ -1,5 +1,6 @@
 package dev.tasuki.runs.signed;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.Collections;
@@ -11,16 +12,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The failed items of an earlier run, to which a new run is limited.
+ * The unfinished items of an earlier run, to which a new run is limited.
  *
  * @param of the id of that run
- * @param loops the {@link #key keys} of the failed items of each outermost loop, by {@code RUNBOOK
+ * @param loops the {@link #key keys} of the unfinished items of each outermost loop, by {@code RUNBOOK
  *     PATH}
- * @param items those keys, and two for each unfinished item inside a failed one: of its value
+ * @param items those keys, and two for each unfinished item inside such a one: of its value
  *     alone, and together with the values around it
  * @param ran some of the changes that have already run on them, by their labels
  * @param ranCount how many such changes there are
  * @param unknown the keys of the outermost items that are left out for an unknown outcome
+ * @param notBegun the outermost loops that had not begun, and so take their whole lists
  */
 public record Rerun(
     String of,
@@ -28,7 +30,7 @@ public record Rerun(
     List<String> items,
     List<String> ran,
     int ranCount,
-    List<String> unknown) {
+    List<String> unknown, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notBegun) {
   private static final int DIGITS = 16;
 
   public Rerun {
@@ -36,6 +38,7 @@ public record Rerun(
     items = List.copyOf(items);
     ran = List.copyOf(ran);
     unknown = List.copyOf(unknown);
+notBegun = List.copyOf(notBegun);
   }
 
   /** Identifies an item by its value. */
@@ -50,16 +53,16 @@ public record Rerun(
   }
 
   /**
-   * The items that a loop takes in the new run. Every loop over a failed item is limited, or one
+   * The items that a loop takes in the new run. Every loop over an unfinished item is limited, or one
    * might stop hosts that the next would not start. A loop without any is repeated, like a step.
    *
    * @param around the values of the items that enclose the loop, the outermost last
    */
   public List<Object> select(List<Object> around, List<Object> all) {
     Set<String> failed = Set.copyOf(items);
-    Set<String> leftOut = Set.copyOf(unknown);
+    
     boolean inFailedItem = !around.isEmpty() && failed.contains(key(around.getLast()));
-    List<Object> known = all.stream().filter(it -> !leftOut.contains(key(it))).toList();
+    List<Object> known = withoutUnknown(all);
     List<Object> taken =
         known.stream()
             .filter(it -> failed.contains(inFailedItem ? key(around, it) : key(it)))
@@ -67,27 +70,30 @@ public record Rerun(
     return taken.isEmpty() ? known : taken;
   }
 
-  /** Whether an outermost loop over these values is limited to failed items. */
+  /** The items whose outcome is not unknown. */
+  public List<Object> withoutUnknown(List<Object> all) {
+    Set<String> leftOut = Set.copyOf(unknown);
+    return all.stream().filter(it -> !leftOut.contains(key(it))).toList();
+  }
+
+  /** Whether an outermost loop over these values is limited to unfinished items. */
   public boolean limits(List<Object> values) {
     return values.stream().map(Rerun::key).anyMatch(Set.copyOf(items)::contains);
   }
 
-  /** How many failed items of this loop are not among these values. */
+  /** How many unfinished items of this loop are not among these values. */
   public int missing(String loop, List<Object> values) {
     Set<String> present = values.stream().map(Rerun::key).collect(Collectors.toSet());
     return (int)
         loops.getOrDefault(loop, List.of()).stream().filter(it -> !present.contains(it)).count();
   }
 
-  /** Says what has already run on the items, and what is left out. */
+  /** Says what has already run on the items. */
   public Text inWords() {
     String named = String.join(", ", ran) + (ranCount > ran.size() ? ", …" : "");
-    Text said =
-        ranCount == 0
+    return ranCount == 0
             ? Text.of("rerun.nothing-ran", of)
             : Text.of("rerun.ran", of, ranCount, named);
-    return unknown.isEmpty()
-        ? said
-        : Text.join(" ", said, Text.of("rerun.unknown", unknown.size()));
+    
   }
 }

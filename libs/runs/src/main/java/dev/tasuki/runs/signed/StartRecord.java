@@ -43,7 +43,7 @@ public record StartRecord(
     return occasion.flatMap(Occasion::agent);
   }
 
-  /** The failed items of an earlier run, if it is limited to them. */
+  /** The unfinished items of an earlier run, if it is limited to them. */
   public Optional<Rerun> rerun() {
     return occasion.flatMap(Occasion::rerun);
   }

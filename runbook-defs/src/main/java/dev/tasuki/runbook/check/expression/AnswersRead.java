@@ -58,18 +58,6 @@ public final class AnswersRead {
             .anyMatch(read -> read.step().equals(step) || read.step().isEmpty());
   }
 
-  /**
-   * Whether some expression may read anything of the step's answer but whether it changed
-   * something.
-   */
-  public boolean hasAny(ValueType answer, String step) {
-    return answer instanceof Structure type
-        && (has(answer, ALL, step)
-            || type.fields().stream()
-                .filter(field -> !field.name().equals("changed"))
-                .anyMatch(field -> has(answer, field.name(), step)));
-  }
-
   /** Whether some expression reads a field of this name, whatever has it. */
   public boolean anywhere(String field) {
     return reads.stream().anyMatch(read -> read.field().equals(field));

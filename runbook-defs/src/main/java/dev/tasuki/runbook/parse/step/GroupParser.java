@@ -81,6 +81,7 @@ public final class GroupParser {
     int max = reader.whole("max", 1, MOST_ITEMS).orElse((long) USUAL_ITEMS).intValue();
     long usualAtOnce = waves.isEmpty() ? 1 : Math.min(max, MOST_AT_ONCE);
     int atMost = reader.whole("at-most", 1, MOST_AT_ONCE).orElse(usualAtOnce).intValue();
+    Optional<String> repeats = reader.text("repeats").filter(why -> !why.isBlank());
     int stopAfter = reader.whole("stop-after", 1, MOST_ITEMS).orElse(1L).intValue();
     reader.done();
     if (in.isEmpty() || !named) {
@@ -98,8 +99,7 @@ public final class GroupParser {
             group.cover(),
             group.timeout(),
             group.onTimeout(),
-            waves,
-            tolerate));
+            waves, tolerate, repeats));
   }
 
   private static Optional<ItemCount> count(String key, Scalar written, MappingReader reader) {

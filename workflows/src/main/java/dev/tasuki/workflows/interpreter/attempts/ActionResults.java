@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
+import dev.tasuki.workflows.interpreter.context.ReportedFailures;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -61,8 +62,14 @@ final class ActionResults {
     step.calls.end();
     step.resets.close();
     step.clearError();
+    step.result.reportFailure(new ReportedFailures(run).in(node, answer));
+    if (step.result.reportedFailure().isPresent()) {
+      step.tries.fail();
+      // A retry must not attach to the work that has failed.
+      step.inputs.continueFrom(Optional.empty());
+    }
     if (answer.flaw().isPresent()) {
-      run.ends.fail(node, RunbookError.EXPRESSION_INVALID, answer.flawText(), StepState.FAILED);
+      notKept(node, RunbookError.EXPRESSION_INVALID, answer.flawText());
       return;
     }
     new CauseDoubts(run).answered(node, answer);
@@ -72,15 +79,39 @@ final class ActionResults {
     try {
       keep(node, step, answer);
     } catch (RunbookException e) {
-      run.ends.fail(node, e);
+      notKept(node, e.error(), e.text());
       return;
     }
     Optional<Until> until = node.action().until();
-    if (until.isPresent() && !run.ends.stopping(node)) {
+    if (until.isPresent() && !run.ends.stopping(node) && step.result.reportedFailure().isEmpty()) {
       checkUntil(node, step, until.get());
       return;
     }
     done(node, step);
+  }
+
+  /** A change that has failed often lacks what {@code keep} reads, and that is not the cause. */
+  private void notKept(Node node, RunbookError code, Text why) {
+    if (!failAsReported(node)) {
+      run.ends.fail(node, code, why, StepState.FAILED);
+    }
+  }
+
+  /** Fails the step, and returns true, if its answer has reported a failure. */
+  private boolean failAsReported(Node node) {
+    StepMemory step = run.step(node);
+    Optional<Text> why = step.result.reportedFailure();
+    if (why.isEmpty()) {
+      return false;
+    }
+    step.result.reportFailure(Optional.empty());
+    step.calls.fail(RunbookError.CHANGE_FAILED);
+    if (run.ends.stopping(node)) {
+      run.ends.stopped(node, why.get());
+    } else {
+      run.ends.fail(node, RunbookError.CHANGE_FAILED, why.get(), StepState.FAILED);
+    }
+    return true;
   }
 
   private void done(Node node, StepMemory step) {
@@ -103,6 +134,9 @@ final class ActionResults {
     boolean nothing = run.tree.changes(node) && !step.tries.changed();
     if (!node.action().keep().isEmpty()) {
       step.result.answer(new TreeMap<>());
+    }
+    if (failAsReported(node)) {
+      return;
     }
     // Not "already in that state": a drain that disruption budgets blocked also changes nothing.
     run.over(node, StepState.DONE, nothing ? Text.of("run.unchanged") : Text.EMPTY);

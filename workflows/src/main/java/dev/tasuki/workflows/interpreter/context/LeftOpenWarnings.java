@@ -16,6 +16,9 @@ import java.util.Optional;
 
 /** Tells responders what the run could not close or stop. */
 public record LeftOpenWarnings(Run run) {
+  /** The key of the warning that the history has lost changes. */
+  public static final String FORGOTTEN = "";
+
   private static final int MOST_SHOWN = 3;
 
   /** Shows a warning until it is withdrawn. If it is about a change, the owners are paged. */

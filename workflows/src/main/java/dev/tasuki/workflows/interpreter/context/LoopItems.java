@@ -1,5 +1,12 @@
 package dev.tasuki.workflows.interpreter.context;
 
+import java.util.ArrayList;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.record.Mode;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import java.util.Set;
+import dev.tasuki.values.message.ShortList;
+import java.util.TreeSet;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Step;
@@ -13,6 +20,7 @@ import java.util.List;
 /** The items of loops, which a gate around a loop may need before the loop is entered. */
 public final class LoopItems {
   private static final int FEW = 5;
+  private static final int LONGEST_NAME = 60;
 
   private LoopItems() {}
 
@@ -21,20 +29,50 @@ public final class LoopItems {
     return loop.step instanceof Step.Loop && loop.children.size() > FEW;
   }
 
+  /** The items that the loop takes. In a rerun, they may be only a part of its list. */
   public static List<Object> evaluate(Run run, Node node, Step.Loop loop) {
+    return new RerunItems(run, node).taken(listed(run, node, loop));
+  }
+
+  private static List<Object> listed(Run run, Node node, Step.Loop loop) {
     Object list = Expressions.needed(loop.in(), run.scope.of(node));
     if (list instanceof List<?> items) {
-      List<Object> all = items.stream().map(Kept::write).toList();
-      return run.start
-          .body()
-          .rerun()
-          .filter(_ -> !node.aside())
-          .map(it -> failedOf(run, node, all, it))
-          .orElse(all);
+      return items.stream().map(Kept::write).toList();
     }
     throw new RunbookException(
         RunbookError.EXPRESSION_INVALID,
         Text.of("loop.gives-no-list", Run.cut(loop.in().text(), 200)));
+  }
+
+  /**
+   * Refuses equal items in a loop that changes things. A cleanup has to run in any case.
+   *
+   * @throws RunbookException {@code VALUE_OUT_OF_BOUNDS}
+   */
+  public static void requireDistinct(Run run, Node node, List<Object> items) {
+    Step.Loop loop = (Step.Loop) node.step;
+    if (!run.memory.follows(RuleChange.EQUAL_ITEMS_ARE_REFUSED)
+        || loop.repeats().isPresent()
+        || node.aside()
+        || run.start.body().mode() == Mode.DIAGNOSE) {
+      return;
+    }
+    Set<String> seen = new TreeSet<>();
+    List<Object> equal = items.stream().filter(it -> !seen.add(Json.write(it))).distinct().toList();
+    if (!equal.isEmpty() && SystemChanges.inside(run, node.placed)) {
+      throw new RunbookException(
+          RunbookError.VALUE_OUT_OF_BOUNDS, Text.of("loop.equal-items", loop.name(), names(equal)));
+    }
+  }
+
+  /** Names the first few of these items. */
+  static Text names(List<Object> items) {
+    List<String> names = new ArrayList<>();
+    for (Object item : items) {
+      String name = ValueText.nameOf(item);
+      names.add(Run.cut(name.isBlank() ? Json.write(item) : name, LONGEST_NAME));
+    }
+    return ShortList.inWords(names, FEW);
   }
 
   /**
@@ -52,19 +90,14 @@ public final class LoopItems {
 
   public static void set(Run run, Node node, List<Object> items) {
     StepMemory step = run.step(node);
+    if (run.start.body().rerun().isPresent() && !node.aside() && node.items().isEmpty()) {
+      step.loop.select(
+          new RerunItems(run, node).selection(listed(run, node, (Step.Loop) node.step)));
+    }
     if (!step.loop.items().map(items::equals).orElse(false)) {
       step.loop.setItems(items);
       run.tree.items(node);
     }
-  }
-
-  private static List<Object> failedOf(Run run, Node loop, List<Object> all, Rerun rerun) {
-    String name = nameInRerun(run, loop);
-    if (rerun.loops().containsKey(name) && !rerun.limits(all)) {
-      throw new RunbookException(
-          RunbookError.VALUE_OUT_OF_BOUNDS, Text.of("rerun.items-gone", rerun.of()));
-    }
-    return rerun.select(valuesAround(run, loop), all);
   }
 
   /** An item in its stored form. */

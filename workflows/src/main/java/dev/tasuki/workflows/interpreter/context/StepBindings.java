@@ -200,7 +200,10 @@ public final class StepBindings {
             action.keep(),
             read(node, action.keep().values()),
             evidence,
-            run.undoValues.outputs(node),
+            Stream.concat(
+                    run.undoValues.outputs(node).stream(),
+                    new ReportedFailures(run).needed(node).stream())
+                .toList(),
             run.altered.variables(node, action.keep()).ifAny()));
   }
 

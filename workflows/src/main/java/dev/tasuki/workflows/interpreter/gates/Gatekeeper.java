@@ -77,6 +77,11 @@ public final class Gatekeeper {
     requests.ask(gate, waiter, differences);
   }
 
+  /** Whether the gate's step goes on without a request, because its loops are empty. */
+  public boolean hasNothingToAsk(Node gate) {
+    return new EmptyGates(run, approvals).includes(gate);
+  }
+
   /** Requests approval again for a step at a closed gate, unless a held step blocks that gate. */
   public void reopenIfClosed(Node waiter) {
     Optional<Node> gate =

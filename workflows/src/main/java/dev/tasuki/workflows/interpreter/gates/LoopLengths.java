@@ -12,7 +12,7 @@ import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
 import java.util.List;
 
-/** Finds a loop under a gate that is certain to fail, because its list exceeds its {@code max}. */
+/** Finds a loop under a gate that is certain to fail, because of the length or the items of its list. */
 record LoopLengths(Run run) {
   /**
    * Checks the steps that are still to come, and their cleanups.
@@ -25,6 +25,7 @@ record LoopLengths(Run run) {
           && !run.step(node).inside.entered()
           && (run.step(node).loop.items().isPresent() || isKnown(node, loop))) {
         checkList(node, loop);
+        LoopItems.requireDistinct(run, node, items(node, loop));
       }
       node.undo.forEach(this::checkCleanup);
       node.lastly.forEach(this::checkCleanup);
@@ -64,7 +65,7 @@ record LoopLengths(Run run) {
   }
 
   private void checkList(Node reader, Step.Loop loop) {
-    int length = length(reader, loop);
+    int length = items(reader, loop).size();
     if (length > loop.max() && loop.head().onFailure() != OnFailure.CONTINUE) {
       throw new RunbookException(
           RunbookError.VALUE_OUT_OF_BOUNDS,
@@ -72,12 +73,12 @@ record LoopLengths(Run run) {
     }
   }
 
-  private int length(Node reader, Step.Loop loop) {
+  private List<Object> items(Node reader, Step.Loop loop) {
     try {
-      return LoopItems.evaluate(run, reader, loop).size();
+      return LoopItems.evaluate(run, reader, loop);
     } catch (RunbookException e) {
       // The list of an undo may have no value before its change has run.
-      return 0;
+      return List.of();
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.interpreter.state;
 
+import dev.tasuki.values.message.Text;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Optional;
 @JsonFields
 public final class LoopMemory {
   private Optional<List<Object>> items = Optional.empty();
+  private Optional<Selection> selection = Optional.empty();
   private int badItems;
   private boolean parked;
   private int tolerated;
@@ -21,6 +23,27 @@ public final class LoopMemory {
     TOLERATED,
     @JsonProperty("skipped")
     SKIPPED
+  }
+
+  /**
+   * What a rerun has left out of a loop's list.
+   *
+   * @param listed how many items the whole list has
+   * @param unfinished how many items are left out although they are not known to be done
+   * @param leftOut names the items, with one clause for each reason
+   */
+  public record Selection(int listed, int unfinished, List<Text> leftOut) {
+    public Selection {
+      leftOut = List.copyOf(leftOut);
+    }
+  }
+
+  public Optional<Selection> selection() {
+    return selection;
+  }
+
+  public void select(Optional<Selection> made) {
+    selection = made;
   }
 
   /** The items in their stored form; absent until the list has been evaluated. */

@@ -17,6 +17,7 @@ public final class ResultMemory {
   private Alterations alteredResult = Alterations.NONE;
   private Optional<String> sealed = Optional.empty();
   private List<Text> advice = List.of();
+  private Optional<Text> reportedFailure = Optional.empty();
   private boolean simulated;
   private Optional<Fidelity> fidelity = Optional.empty();
 
@@ -51,6 +52,15 @@ public final class ResultMemory {
 
   public void markAltered(Alterations parts) {
     alteredResult = parts;
+  }
+
+  /** The failure that a change's answer reports. The step fails once its evidence is stored. */
+  public Optional<Text> reportedFailure() {
+    return reportedFailure;
+  }
+
+  public void reportFailure(Optional<Text> why) {
+    reportedFailure = why;
   }
 
   /** The digest of the stored evidence. */

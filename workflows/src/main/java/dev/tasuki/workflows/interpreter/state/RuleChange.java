@@ -168,7 +168,13 @@ public enum RuleChange {
   /** Before, a step was repeated if its own probe, such as {@code http.probe}, got no answer. */
   FAILED_PROBE_ASKS(11),
   /** Before, the items of a list were trimmed, blank ones were kept, and a number was rounded. */
-  PARAMETERS_ARRIVE_AS_GIVEN(11);
+  PARAMETERS_ARRIVE_AS_GIVEN(11),
+  /** Before, a change that reported its failure only in a field of its output was done. */
+  REPORTED_FAILURE_FAILS_ITS_STEP(11),
+  /** A loop that changes things takes no equal items, unless it declares that they repeat. */
+  EQUAL_ITEMS_ARE_REFUSED(11),
+  /** An empty loop asks nobody, and a result names empty loops and the items that were left out. */
+  LOOPS_SAY_WHAT_THEY_COVER(11);
 
   /** The change id under which a history records the rules of its run. */
   public static final String MARKER = "tasuki-semantics";

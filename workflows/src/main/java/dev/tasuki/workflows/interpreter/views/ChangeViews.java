@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.interpreter.views;
 
+import dev.tasuki.workflows.interpreter.context.SystemChanges;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.standing.StandingProof;
@@ -52,7 +53,7 @@ record ChangeViews(Run run) {
   private boolean isUnderWay(Node node) {
     if (node.role == Node.Role.UNDO
         || node.role == Node.Role.INVERSE
-        || !(run.tree.changes(node) || RunResult.changesSystem(run, node.step))) {
+        || !(run.tree.changes(node) || SystemChanges.includes(run, node.step))) {
       return false;
     }
     StepMemory step = run.step(node);

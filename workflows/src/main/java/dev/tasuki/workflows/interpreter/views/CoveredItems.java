@@ -160,7 +160,7 @@ final class CoveredItems {
     Step.Loop written = (Step.Loop) loop.step;
     return LoopItems.areMany(loop)
         || !written.waves().isEmpty()
-        || written.tolerate().isPresent()
+        || written.tolerate().isPresent() || written.repeats().isPresent()
         || run.start.body().rerun().isPresent();
   }
 
@@ -186,8 +186,7 @@ final class CoveredItems {
                 LoopViews.group(run, ItemState.WAITING, group, differences(group.getFirst())))
             .toList(),
         only.isPresent() ? 0 : values.size() - shown.stream().mapToInt(List::size).sum(),
-        earlier.english(),
-        earlier);
+        earlier.english(), earlier, written.repeats());
   }
 
   private List<String> uncounted() {
@@ -206,14 +205,23 @@ final class CoveredItems {
     if (!loop.items().isEmpty()) {
       return rerun.inWords();
     }
-    List<Object> items = run.step(loop).loop.items().orElseThrow();
-    if (!rerun.limits(items)) {
-      return Text.of("rerun.whole-loop", run.templates.label(loop), rerun.of());
+    Text said;
+    if (rerun.notBegun().contains(LoopItems.nameInRerun(run, loop))) {
+      said = Text.of("rerun.not-begun", run.templates.label(loop), rerun.of());
+    } else if (rerun.limits(run.step(loop).loop.items().orElseThrow())) {
+      said = rerun.inWords();
+    } else {
+      said = Text.of("rerun.whole-loop", run.templates.label(loop), rerun.of());
     }
-    int gone = rerun.missing(LoopItems.nameInRerun(run, loop), items);
-    return gone == 0
-        ? rerun.inWords()
-        : Text.join(" ", rerun.inWords(), Text.of("rerun.some-gone", gone));
+    return run.step(loop)
+        .loop
+        .selection()
+        .map(it ->
+            Text.join(
+                " ",
+                said,
+                Text.of("rerun.covers", loop.children.size(), it.listed(), Text.sentences(it.leftOut()))))
+        .orElse(said);
   }
 
   boolean covers(Node item) {

@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.interpreter.views;
 
+import dev.tasuki.workflows.interpreter.context.SystemChanges;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.view.StepState;
@@ -108,7 +109,7 @@ record MissedSteps(Run run, ItemStates states) {
   }
 
   private boolean matters(Node node) {
-    return RunResult.changesSystem(run, node.step)
+    return SystemChanges.includes(run, node.step)
         || run.tree.detached(node)
         || node.step instanceof Step.Loop
         || node.children.stream().anyMatch(this::matters);

@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.interpreter.views;
 
+import dev.tasuki.workflows.interpreter.context.SystemChanges;
 import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.runbook.definition.ChildMode;
 import dev.tasuki.runbook.definition.OnFailure;
@@ -47,14 +48,17 @@ public record RunResult(Text message, Optional<String> caveat) {
     }
     if (computed && ending.outcome() == RunState.DONE) {
       Optional<Text> missed = new MissedSteps(run).inWords();
+      LoopCoverage loops = new LoopCoverage(run);
+      List<Text> remarks =
+          Stream.concat(missed.stream(), loops.remarks(!ofSystems(run).isEmpty()).stream()).toList();
       return new RunResult(
-          missed
+          Optional.of(Text.sentences(remarks)).filter(_ -> !remarks.isEmpty())
               .map(it ->
                   run.memory.outputs.isPresent()
                       ? Text.of("result.sentence", it)
                       : remarked(said, it))
               .orElse(said),
-          missed.map(_ -> RunState.INCOMPLETE));
+          Optional.of(RunState.INCOMPLETE).filter(_ -> missed.isPresent() || loops.leavesWork()));
     }
     if (!current || ending.outcome().good()) {
       return new RunResult(said, Optional.empty());
@@ -135,19 +139,12 @@ public record RunResult(Text message, Optional<String> caveat) {
     return found
         && (!ofSystems(run).isEmpty()
             || run.tree.outline().placedSteps().stream()
-                .noneMatch(it -> changesSystem(run, it.step())));
+                .noneMatch(it -> SystemChanges.includes(run, it.step())));
   }
 
   private static List<ChangeList.ChangedStep> ofSystems(Run run) {
-    return run.changes.all().stream().filter(it -> changesSystem(run, it.node().step)).toList();
+    return run.changes.all().stream().filter(it -> SystemChanges.includes(run, it.node().step)).toList();
   }
 
-  /** Messages, tickets and the like do not count. */
-  static boolean changesSystem(Run run, Step step) {
-    return step instanceof Step.Action action
-        ? run.runbook.facts(action.action(), action.with()).risk().lasts()
-            && Bookkeeping.changesSystem(action.action())
-        : step instanceof Step.Run child
-            && child.mode().orElse(ChildMode.EXECUTE) == ChildMode.EXECUTE;
-  }
+  
 }

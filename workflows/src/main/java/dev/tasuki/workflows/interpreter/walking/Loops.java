@@ -44,6 +44,7 @@ final class Loops {
             StepState.FAILED);
         return;
       }
+      LoopItems.requireDistinct(run, node, items);
       LoopItems.set(run, node, items);
       run.step(node)
           .say(

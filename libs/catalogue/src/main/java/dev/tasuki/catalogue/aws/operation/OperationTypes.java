@@ -61,9 +61,7 @@ final class OperationTypes {
             description,
             example(type, "…"),
             Optional.empty(),
-            List.of(),
-            Optional.empty(),
-            List.of()));
+            List.of(), List.of()));
   }
 
   private static Input input(String within, FieldTree field) {
@@ -115,7 +113,6 @@ final class OperationTypes {
         example(type, exampleText(field)),
         Optional.empty(),
         type instanceof ValueType.Text ? words(field) : List.of(),
-        Optional.empty(),
         fields);
   }
 

@@ -8,7 +8,6 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
-import dev.tasuki.catalogue.SaysWhatIsLeft;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.aws.AwsTimes;
@@ -87,7 +86,6 @@ public final class RestoreVersions {
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
       @Describe(value = "No object failed.", example = "true")
-          @SaysWhatIsLeft("some objects may be left as they were")
           boolean ok,
       @Describe(value = "Objects that are as asked for now.", example = "412") long done,
       @Describe(value = "Objects that S3 refused, or that somebody wrote meanwhile.", example = "0")

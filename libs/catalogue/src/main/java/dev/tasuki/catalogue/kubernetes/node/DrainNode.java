@@ -7,7 +7,6 @@ import dev.tasuki.catalogue.Preset;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
-import dev.tasuki.catalogue.SaysWhatIsLeft;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.kubernetes.Times;
 import java.time.Duration;
@@ -115,7 +114,6 @@ public final class DrainNode {
                   "[ { namespace: shop, pod: db-0, budget: db, reason: the budget allows no"
                       + " disruption } ]")
           @Bounds(max = "100")
-          @SaysWhatIsLeft("pods may be left on the node")
           List<Blocked> blocked) {
     public Output {
       evicted = List.copyOf(evicted);

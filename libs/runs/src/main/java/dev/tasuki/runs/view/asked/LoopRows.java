@@ -20,7 +20,7 @@ record LoopRows(OpenApproval request, Locale language) {
   void addTo(CardRows rows) {
     rows.add(CardRow.Place.WARNING, "again", lines(loop -> Stream.of(loop.earlierText())));
     rows.add(CardRow.Place.WARNING, "differing", lines(LoopRows::differing));
-    rows.add(CardRow.Place.SUBJECT, "items", lines(LoopRows::items));
+    rows.add(CardRow.Place.SUBJECT, "items", lines(loop -> Stream.concat(items(loop), repeats(loop))));
     rows.add(CardRow.Place.SUBJECT, "pace", lines(loop -> Stream.of(pace(loop))));
     rows.add(CardRow.Place.SUBJECT, "stops", lines(loop -> Stream.of(stops(loop))));
     request
@@ -57,6 +57,10 @@ record LoopRows(OpenApproval request, Locale language) {
               loop.items(),
               more == 0 ? Text.literal(named) : Text.of("view.items.names", named, more));
         });
+  }
+
+  private static Stream<Text> repeats(CoveredLoop loop) {
+    return loop.repeats().map(why -> Text.of("asked.items.repeats", why)).stream();
   }
 
   /** Without a majority, no item is an exception. */

@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view.loop;
 
+import java.util.Optional;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.List;
  *     of the first item of each
  * @param others how many items are in none of these groups
  * @param earlier what an earlier run has already run on these items; may be empty
+ * @param repeats why its list may have equal items
  */
 public record CoveredLoop(
     String path,
@@ -26,7 +28,7 @@ public record CoveredLoop(
     List<ItemGroup> groups,
     int others,
     String earlier,
-    @Beside Text earlierText) {
+    @Beside Text earlierText, Optional<String> repeats) {
   public CoveredLoop {
     waves = List.copyOf(waves);
     uncounted = List.copyOf(uncounted);

@@ -31,7 +31,12 @@ public record LoopView(
     return counts.getOrDefault(state.word(), 0);
   }
 
-  /** The items that "run again on the failed items" would take, at most. */
+  /** Whether some items are done, and others have not run. */
+  public boolean stoppedHalfway() {
+    return count(ItemState.DONE) > 0 && count(ItemState.WAITING) > 0;
+  }
+
+  /** The items that have failed, were unreachable or were skipped. */
   public int failures() {
     return count(ItemState.FAILED) + count(ItemState.UNREACHABLE) + count(ItemState.SKIPPED);
   }
