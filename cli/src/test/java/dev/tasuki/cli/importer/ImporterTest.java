@@ -241,6 +241,25 @@ class ImporterTest {
   }
 
   @Test
+  void aCommandWithATimeoutAndASleepWithAParameterAreTypedSteps() {
+    String draft =
+        draft(
+            "a.yaml",
+            """
+            schemaVersion: "0.3"
+            parameters: { Pause: { type: String, default: PT5M } }
+            mainSteps:
+              - name: patch
+                action: aws:runCommand
+                inputs: { DocumentName: Patch, InstanceIds: [i-1], TimeoutSeconds: 3600 }
+              - { name: rest, action: "aws:sleep", inputs: { Duration: "{{ Pause }}" } }
+            """);
+    assertThat(draft)
+        .contains("aws.ssm.run-command", "${duration((params.pause).replace('PT', '').lowerAscii())}")
+        .doesNotContain("people.task");
+  }
+
+  @Test
   void aCommandOfThousandsOfWordsIsLeftToAResponder() {
     assertThat(draft("a.md", "```sh\nprune" + " file".repeat(6000) + " --now\n```\n"))
         .contains("is too long", "--now");

@@ -1,5 +1,7 @@
 package dev.tasuki.cli.importer.markdown;
 
+import java.util.Locale;
+import java.util.regex.MatchResult;
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.shell.CommandLines;
@@ -38,6 +40,30 @@ final class Certainty {
           "(?i)\\bon\\s(?:the|each|every|an?|all)\\s(?:\\S+\\s){0,2}"
               + MACHINE
               + "|\\bbastion\\b|(?:ノード|サーバー?|ホスト|インスタンス)上?で");
+  private static final String PLACE = "(?<!service\\s)(?:cluster|context|account|profile|kubeconfig)";
+  private static final String PLACE_JA = "(?:クラスター?|コンテキスト|(?<!サービス)アカウント|プロファイル|kubeconfig)";
+
+  /** Tells the reader to work on another cluster or account from here on. */
+  private static final Pattern SWITCHES =
+      Pattern.compile(
+          "(?i)\\b(?:switch(?:ing)?|(?:log|sign)\\s?(?:in|on)(?:\\s?to)?|point|connect\\sto)\\s+(?:[^\\s.]+\\s+){0,5}?\\W?"
+              + PLACE
+              + "s?\\b|\\b(?:chang(?:e|ing)|set|select|choose|us(?:e|ing))\\s+(?:[^\\s.]+\\s+){0,4}?\\W?"
+              + PLACE
+              + "s?(?=\\W?\\s*(?:$|[.,:;(`]|(?:to|of|for|back|and)\\b))|\\bassume\\s+(?:\\S+\\s+){0,3}?role\\b"
+              + "|\\b(?:on|in|against|from)\\s+(?:the\\s+(?:new|other|second(?:ary)?|target|destination|standby)|another)\\s+(?:\\S+\\s+)?"
+              + PLACE
+              + "\\b|"
+              + PLACE_JA
+              + "(?:[^。\\n]{0,20}?(?:切り?替え?|スイッチ)|\\s?(?:を変更|[にへ]\\s?(?:ログイン|サインイン|接続)))"
+              + "|(?:新|新しい|別の?|もう一方の|(?:移行先|待機系)の?)\\s?"
+              + PLACE_JA
+              + "[上側]?(?:で|に対し)");
+
+  /** Names a cluster or account. A second name means that the document has left the first. */
+  private static final Pattern NAMES_PLACE =
+      Pattern.compile("(?i)\\b(?:on|in|against)\\s+the\\s+(?!same\\b)(\\S+)\\s+(" + PLACE + ")\\b");
+
   private static final Pattern BASTION = Pattern.compile("(?i)bastion|jump|踏み台");
   private static final Pattern INLINE = Pattern.compile("`([^`\\n]+)`");
   private static final Pattern CONSOLE =
@@ -65,6 +91,7 @@ final class Certainty {
   private final List<String> unrepeatable = new ArrayList<>();
 
   private final OwnFolders folders = new OwnFolders();
+  private final Map<String, String> places = new TreeMap<>();
   private int sectionLine;
   private Login login;
 
@@ -144,6 +171,13 @@ final class Certainty {
     if (found.find()) {
       lose(Loss.MACHINE, line, found.group());
       logIn();
+    }
+    SWITCHES.matcher(prose).results().forEach(it -> lose(Loss.ENVIRONMENT, line, it.group()));
+    for (MatchResult place : NAMES_PLACE.matcher(prose).results().toList()) {
+      String first = places.putIfAbsent(place.group(2).toLowerCase(Locale.ROOT), place.group(1));
+      if (first != null && !first.equalsIgnoreCase(place.group(1))) {
+        lose(Loss.ENVIRONMENT, line, place.group());
+      }
     }
   }
 

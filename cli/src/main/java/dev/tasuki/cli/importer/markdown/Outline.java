@@ -111,6 +111,12 @@ public final class Outline {
       add(new Part.Code(at + 1, "", dedented(lines.subList(at, end))));
       return end;
     }
+    if (isContinued(line) && isWholeCommand(line.strip())) {
+      int last = find(at, one -> !isContinued(one));
+      int end = last < lines.size() && !FENCE.matcher(lines.get(last)).matches() ? last + 1 : last;
+      add(new Part.Code(at + 1, "", dedented(lines.subList(at, end))));
+      return end;
+    }
     if (heading.matches()) {
       begin(at, heading.group(1).length(), heading.group(2));
     } else if (underlined.containsKey(at) && lines.get(at + 1).matches("\\h*[-=]+\\h*")) {
@@ -124,6 +130,10 @@ public final class Outline {
       prose(at);
     }
     return at + 1;
+  }
+
+  private static boolean isContinued(String line) {
+    return line.stripTrailing().endsWith(" \\");
   }
 
   private static boolean isWholeCommand(String code) {

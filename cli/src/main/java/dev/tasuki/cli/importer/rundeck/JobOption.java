@@ -27,7 +27,7 @@ record JobOption(String parameter, String value, String delimiter, boolean mayBe
   }
 
   /** Empty for a password that Rundeck logs in with. Only a script that names it gets it. */
-  static Optional<JobOption> declare(String name, JobFields option, Draft draft, JobNotes notes) {
+  static Optional<JobOption> declare(String name, JobFields option, boolean isNumber, Draft draft, JobNotes notes) {
     option.skip("sortIndex", "valuesListDelimiter", "sortValues");
     option.skipIf("hidden", "false");
     option.skipIf("type", "text");
@@ -35,7 +35,7 @@ record JobOption(String parameter, String value, String delimiter, boolean mayBe
     boolean exposed = option.flag("valueExposed");
     String preset = option.peek("value");
     if (!secure && !DraftText.namesSecret(name) && DraftText.masked(preset).equals(preset)) {
-      return Optional.of(parameter(name, option, draft));
+      return Optional.of(parameter(name, option, isNumber, draft));
     }
     option.skip("description", "label", "required", "value");
     String stored = option.text("storagePath");
@@ -50,7 +50,7 @@ record JobOption(String parameter, String value, String delimiter, boolean mayBe
     return Optional.of(new JobOption("", DraftScript.secret(name), "", false));
   }
 
-  private static JobOption parameter(String name, JobFields option, Draft draft) {
+  private static JobOption parameter(String name, JobFields option, boolean isNumber, Draft draft) {
     boolean several = option.flag("multivalued");
     String delimiter = option.text("delimiter").isEmpty() ? "," : option.text("delimiter");
     List<String> values = option.texts("values").stream().distinct().toList();
@@ -63,7 +63,8 @@ record JobOption(String parameter, String value, String delimiter, boolean mayBe
     if (enforced) {
       definition.put("choices", values);
     }
-    definition.putAll(map("pattern", option.text("regex")));
+    String regex = option.text("regex");
+    definition.putAll(map("pattern", regex.isEmpty() && isNumber && !enforced ? "-?[0-9]+" : regex));
     boolean all = option.flag("multivalueAllSelected") && several;
     String preset = option.text("value");
     boolean mayBeEmpty = !option.flag("required");

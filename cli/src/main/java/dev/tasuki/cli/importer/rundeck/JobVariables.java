@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 final class JobVariables {
   private static final Pattern CODE = Pattern.compile("[\"'`$;|&<>\\\\]|^~");
 
+  private final String commands;
   private final Draft draft;
   private final JobNotes notes;
   private final Map<String, String> ofJob = new HashMap<>();
@@ -30,6 +31,7 @@ final class JobVariables {
   JobVariables(Draft draft, JobNotes notes, JobFields job) {
     this.draft = draft;
     this.notes = notes;
+ this.commands = job.peekAll("sequence");
     JobFields byName = job.fields("options");
     boolean named = !byName.keys().isEmpty() && byName.peek("name").isEmpty();
     if (named) {
@@ -52,7 +54,7 @@ final class JobVariables {
     String variable = ContextReference.variable("option." + name);
     if (!name.isBlank() && !options.containsKey(variable)) {
       option.skip("name");
-      JobOption.declare(name, option, draft, notes)
+      JobOption.declare(name, option, isCalculatedWith(name, variable), draft, notes)
           .ifPresentOrElse(
               one -> options.put(variable, one),
               () -> ofJob.put(variable, DraftScript.secret(name)));
@@ -60,6 +62,12 @@ final class JobVariables {
         withCode.add(variable);
       }
     }
+  }
+
+  /** Whether the option stands in shell arithmetic, where Bash would run a text as code. */
+  private boolean isCalculatedWith(String name, String variable) {
+    String uses = "(?:option\\.%s[@}]|%s\\b)".formatted(Pattern.quote(name), variable);
+    return Pattern.compile("(?<!\\w)\\(\\([^()'\\n]*" + uses).matcher(commands).find();
   }
 
   /**

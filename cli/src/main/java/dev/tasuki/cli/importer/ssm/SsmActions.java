@@ -197,6 +197,8 @@ record SsmActions(Draft draft, SsmValues values) {
     Map<String, Object> with = map("document", values.text(inputs.required("DocumentName")));
     if (command) {
       with.put("instanceIds", texts(inputs.required("InstanceIds")));
+      // It limits only the delivery of the command, which the action's own limit covers.
+      inputs.find("TimeoutSeconds");
     }
     Object given = inputs.find(command ? "Parameters" : "RuntimeParameters").orElse(Map.of());
     if (!(given instanceof Map<?, ?> written)) {
@@ -228,6 +230,12 @@ record SsmActions(Draft draft, SsmValues values) {
 
   private DraftStep sleep(SsmFields inputs) {
     String written = inputs.required("Duration").toString();
+    String filled = values.text(written);
+    if (!DraftText.isConstant(filled)) {
+      // PT1H30M becomes 1h30m. Any other form fails the step.
+      String time = "duration((%s).replace('PT', '').lowerAscii())".formatted(values.asText(filled));
+      return new DraftStep().set("wait", DraftText.of(time));
+    }
     try {
       return new DraftStep().set("wait", Duration.parse(written).toSeconds() + "s");
     } catch (DateTimeParseException _) {

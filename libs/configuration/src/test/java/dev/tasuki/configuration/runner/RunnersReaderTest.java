@@ -120,6 +120,7 @@ class RunnersReaderTest {
           user: look | user: deploy | uses for changes
           user: look | user: app | uses for changes
           service-account: view | service-account: admin | uses for changes
+          shift_jis | KOI8-U | is no encoding that Tasuki supports
           sudo: app | sudo: true | is no user name
           run-as: ops | run-as: "ops; id" | is no user name
           run-as: ops | user: ops | run-as

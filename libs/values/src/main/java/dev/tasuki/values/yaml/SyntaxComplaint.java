@@ -115,6 +115,9 @@ final class SyntaxComplaint {
 
   private Problem noToken() {
     String sign = sign(place);
+    if (line(place).strip().startsWith("```")) {
+      return at(place, Text.of("yaml.fence"), Text.of("yaml.fence.hint"));
+    }
     return sign.equals("\t")
         ? at(place, Text.of("yaml.tab"), Text.of("yaml.tab.hint"))
         : at(

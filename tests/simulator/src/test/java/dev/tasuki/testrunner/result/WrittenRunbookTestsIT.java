@@ -84,7 +84,7 @@ final class WrittenRunbookTestsIT {
   @TestFactory
   Stream<DynamicTest> importedDraftsRun(@TempDir Path folder) throws IOException {
     Path drafts = Path.of("../../cli/src/test/resources/import");
-    for (String name : List.of("node", "database", "resize")) {
+    for (String name : List.of("node", "database", "resize", "patch")) {
       Files.writeString(
           folder.resolve(name + ".yaml"),
           Files.readString(drafts.resolve(name + ".draft"))

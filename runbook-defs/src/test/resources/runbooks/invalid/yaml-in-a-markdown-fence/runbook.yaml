@@ -1,0 +1,5 @@
+```yaml
+runbook: pasted
+steps:
+  - wait: 1s
+```
