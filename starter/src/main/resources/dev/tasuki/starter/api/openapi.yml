@@ -1458,6 +1458,7 @@ components:
               earlier: { type: string }
               earlierText: { $ref: "#/components/schemas/Text" }
               uncounted: { type: array, items: { type: string } }
+              repeats: { type: string }
         window:
           type: object
           properties:
