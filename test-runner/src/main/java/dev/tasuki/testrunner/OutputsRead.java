@@ -1,21 +1,21 @@
 package dev.tasuki.testrunner;
 
-import java.util.Collections;
-import dev.tasuki.runbook.outline.FieldUse;
-import java.util.IdentityHashMap;
-import java.util.Set;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Reference;
 import dev.tasuki.runbook.expression.References;
+import dev.tasuki.runbook.outline.FieldUse;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.StepReads;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.StepPath;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -47,7 +47,8 @@ final class OutputsRead {
     for (PlacedStep placed : placedSteps) {
       add(StepReads.of(placed.step()));
       if (placed.step() instanceof Step.Action action) {
-        List<String> telling = runbook.facts(action.action(), action.with()).failureFields().telling();
+        List<String> telling =
+            runbook.facts(action.action(), action.with()).failureFields().telling();
         if (!telling.isEmpty() && new FieldUse(definition, outline).readsOutput(placed, telling)) {
           judged.add(action);
         }

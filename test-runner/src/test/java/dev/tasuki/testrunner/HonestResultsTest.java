@@ -1,19 +1,20 @@
 package dev.tasuki.testrunner;
 
-import dev.tasuki.testrunner.result.CaseResult;
-import dev.tasuki.runs.view.parts.ChangeTry;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.tasuki.values.json.Json;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.parts.ChangeTry;
+import dev.tasuki.testrunner.result.CaseResult;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.Severity;
-import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A change that has failed, and a loop that has not covered its list, do not pass as a success. */
 final class HonestResultsTest {
@@ -45,7 +46,8 @@ final class HonestResultsTest {
   }
 
   private static String note(String text) {
-    return ", { id: note, action: people.notify, with: { to: [hanako], text: '%s' } }".formatted(text);
+    return ", { id: note, action: people.notify, with: { to: [hanako], text: '%s' } }"
+        .formatted(text);
   }
 
   private RunView failing(String keys, String after, String answer, String message) {
@@ -165,8 +167,7 @@ final class HonestResultsTest {
             "{ id: first, gate: Go, foreach: { in: \"['app-1', 'app-2'] + ['app-2']\", as: node }, "
                 + CORDON
                 + " }",
-            "responders: [%s], expect: { outcome: failed, asked: [], ran: [] }"
-                .formatted(UNDO));
+            "responders: [%s], expect: { outcome: failed, asked: [], ran: [] }".formatted(UNDO));
 
     assertThat(Json.write(end)).contains("the same item more than once: app-2;");
   }
@@ -199,7 +200,8 @@ final class HonestResultsTest {
   void anEmptyLoopAsksNobodyAndTheResultSaysSo(String steps) {
     RunView end =
         play(
-            steps.formatted("foreach: { in: \"['a'].filter(it, it == run.id)\", as: node }, " + CORDON),
+            steps.formatted(
+                "foreach: { in: \"['a'].filter(it, it == run.id)\", as: node }, " + CORDON),
             "expect: { outcome: done, asked: [], message: had no items }");
 
     assertThat(end.result().english()).doesNotContain("Every step");

@@ -69,7 +69,8 @@ final class StepChanges {
         && (is.atMost() > was.atMost()
             || is.max() > was.max()
             || is.stopAfter() > was.stopAfter()
-            || !is.waves().equals(was.waves()) || (is.repeats().isPresent() && was.repeats().isEmpty())
+            || !is.waves().equals(was.waves())
+            || (is.repeats().isPresent() && was.repeats().isEmpty())
             || (is.tolerate().isPresent() && !is.tolerate().equals(was.tolerate())))) {
       findings.add(
           ChangeKind.BOUND,
@@ -93,7 +94,7 @@ final class StepChanges {
         new TreeMap<>(
             Map.of("at-most", loop.atMost(), "max", loop.max(), "stop-after", loop.stopAfter()));
     loop.tolerate().ifPresent(count -> bounds.put("tolerate", count.text()));
-loop.repeats().ifPresent(why -> bounds.put("repeats", why));
+    loop.repeats().ifPresent(why -> bounds.put("repeats", why));
     if (!loop.waves().isEmpty()) {
       bounds.put("waves", loop.waves().stream().map(ItemCount::text).toList());
     }

@@ -40,7 +40,7 @@ class ImportCommandTest {
   /** {@code -Dtasuki.write-docs=true} writes the expected drafts anew. */
   @ParameterizedTest
   @ValueSource(strings = {"node.md", "database.md", "resize.yaml", "patch.yaml"})
- void aDocumentBecomesItsDraftWhichChecksAndIsFormatted(String sample) throws IOException {
+  void aDocumentBecomesItsDraftWhichChecksAndIsFormatted(String sample) throws IOException {
     CommandRun run = run(SAMPLES.resolve(sample));
     assertThat(run.code).as(run.out + run.err).isZero();
     if (Boolean.getBoolean("tasuki.write-docs")) {

@@ -255,7 +255,8 @@ class ImporterTest {
               - { name: rest, action: "aws:sleep", inputs: { Duration: "{{ Pause }}" } }
             """);
     assertThat(draft)
-        .contains("aws.ssm.run-command", "${duration((params.pause).replace('PT', '').lowerAscii())}")
+        .contains(
+            "aws.ssm.run-command", "${duration((params.pause).replace('PT', '').lowerAscii())}")
         .doesNotContain("people.task");
   }
 

@@ -124,7 +124,6 @@ public record ContractSchema(List<Input> inputs, ValueType output, List<Output> 
       String example,
       Optional<String> max,
       List<String> words,
-      
       List<Output> fields) {
     private static final Pattern WORDS =
         Pattern.compile("`?[\\w-]+`?(?:, `?[\\w-]+`?)* or `?[\\w-]+`?\\.");

@@ -1,12 +1,13 @@
 package dev.tasuki.catalogue;
 
+import dev.tasuki.values.type.ValueType;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import dev.tasuki.values.type.ValueType;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The fields by which a change that has answered says that it has failed. They are recognized by
  * name, so the rule also holds for a team's own actions. Open runs decide by it, so a change of it
@@ -18,7 +19,15 @@ public record FailureFields(List<String> flags) {
   /** The fields that may explain a failure, in the order in which they are shown. */
   public static final List<String> DETAILS =
       List.of(
-          "status", "exitCode", "reason", "message", "failure", "failures", "commandId", "executionId", "job");
+          "status",
+          "exitCode",
+          "reason",
+          "message",
+          "failure",
+          "failures",
+          "commandId",
+          "executionId",
+          "job");
 
   private static final Pattern OF_AWS =
       Pattern.compile("errors?|failures|functionError|(?:failed|unprocessed|unsuccessful)\\w*");

@@ -143,7 +143,8 @@ final class SchemaReader {
             one.description(),
             one.example(),
             one.max(),
-            List.of(), List.of());
+            List.of(),
+            List.of());
   }
 
   private static Output output(RecordComponent component) {
@@ -156,7 +157,6 @@ final class SchemaReader {
         describe.map(Describe::example).orElse(""),
         bounds.map(Bounds::max).filter(text -> !text.isEmpty()),
         answers(component, describe),
-        
         inner(component.getGenericType()).map(SchemaReader::outputs).orElse(List.of()));
   }
 

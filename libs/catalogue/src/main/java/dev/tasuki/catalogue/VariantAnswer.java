@@ -46,7 +46,8 @@ public sealed interface VariantAnswer {
                   list.description(),
                   "[]",
                   Optional.of("5000"),
-                  List.of(), list.each().outputs()));
+                  List.of(),
+                  list.each().outputs()));
       case OfFields of -> of.fields();
       case Anything any -> List.of();
     };

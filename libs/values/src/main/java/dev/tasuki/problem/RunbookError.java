@@ -219,7 +219,9 @@ public enum RunbookError {
   SCRIPT_FAILED(
       "TSK433", REFUSED, "The script or workflow ran and failed; it may have changed things."),
   CHANGE_FAILED(
-      "TSK435", REFUSED, "The change ran, and its output says that it failed; it may have changed things."),
+      "TSK435",
+      REFUSED,
+      "The change ran, and its output says that it failed; it may have changed things."),
   SCRIPT_RUNNING("TSK434", UNKNOWN_OUTCOME, "The script or workflow may still be running."),
   CONTRACT_UNMET(
       "TSK438",

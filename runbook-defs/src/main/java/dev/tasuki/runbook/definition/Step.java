@@ -250,7 +250,9 @@ public sealed interface Step {
       Optional<Template> timeout,
       OnTimeout onTimeout,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ItemCount> waves,
-      Optional<ItemCount> tolerate, Optional<String> repeats) implements Composite {
+      Optional<ItemCount> tolerate,
+      Optional<String> repeats)
+      implements Composite {
     public Loop {
       steps = List.copyOf(steps);
       waves = List.copyOf(waves);
@@ -279,7 +281,9 @@ public sealed interface Step {
           cover,
           timeout,
           onTimeout,
-          List.of(), Optional.empty(), Optional.empty());
+          List.of(),
+          Optional.empty(),
+          Optional.empty());
     }
 
     /** The size of each wave of so many items. */
@@ -305,7 +309,8 @@ public sealed interface Step {
 
     public Loop copy(Head head, Cover cover, List<Step> steps) {
       return new Loop(
-          head, in, as, atMost, max, stopAfter, steps, cover, timeout, onTimeout, waves, tolerate, repeats);
+          head, in, as, atMost, max, stopAfter, steps, cover, timeout, onTimeout, waves, tolerate,
+          repeats);
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.tasuki.runbook.expression;
 
-import java.util.ArrayList;
 import dev.tasuki.runbook.definition.Expression;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

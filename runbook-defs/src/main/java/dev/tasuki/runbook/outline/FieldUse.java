@@ -1,15 +1,16 @@
 package dev.tasuki.runbook.outline;
 
-import java.util.ArrayList;
 import dev.tasuki.runbook.definition.Expression;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.ExpressionTree;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import dev.tasuki.runbook.definition.RunbookDefinition;
 import java.util.Set;
 import java.util.SortedMap;
-import dev.tasuki.runbook.definition.Step;
 import java.util.stream.Stream;
+
 /**
  * Finds out whether a runbook reads certain fields of a step's result. Keeping a field, or passing
  * it out of a block, counts only if it is read under its new name.

@@ -1,7 +1,5 @@
 package dev.tasuki.runbook.outline;
 
-import java.util.ArrayList;
-import java.util.List;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.FinishFinding;
@@ -11,7 +9,9 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.expression.Reference;
 import dev.tasuki.runbook.expression.References;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;

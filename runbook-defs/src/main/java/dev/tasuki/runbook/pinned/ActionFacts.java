@@ -1,7 +1,7 @@
 package dev.tasuki.runbook.pinned;
 
-import dev.tasuki.catalogue.FailureFields;
 import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.FailureFields;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Repeat;

@@ -268,7 +268,8 @@ final class StepSchema {
                     itemCount("Items, or a share of them.")),
                 "tolerate",
                 itemCount("The items that may fail without holding the run, or their share."),
- "repeats", text("Why a loop that changes things may have equal items. Approvers see it."))));
+                "repeats",
+                text("Why a loop that changes things may have equal items. Approvers see it."))));
     definitions.put(
         "case",
         object(

@@ -1,8 +1,8 @@
 package dev.tasuki.simulator;
 
-import dev.tasuki.runbook.outline.Outline;
-import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.catalogue.script.RunScript;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;

@@ -92,7 +92,8 @@ final class FleetTest {
             Optional.empty(),
             OnTimeout.HOLD,
             Stream.of(waves.split(" ")).flatMap(it -> ItemCount.parse(it).stream()).toList(),
-            ItemCount.parse(tolerate), Optional.empty()));
+            ItemCount.parse(tolerate),
+            Optional.empty()));
   }
 
   private static World reporting(PinnedRunbook runbook, ExecutionReport... reports) {

@@ -1,9 +1,10 @@
 package dev.tasuki.workflows.interpreter;
 
-import dev.tasuki.runbook.definition.Step;
-import org.junit.jupiter.api.Test;
 import static dev.tasuki.workflows.interpreter.SampleSteps.each;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.runbook.definition.Step;
+import org.junit.jupiter.api.Test;
 
 /** A run that an earlier release has begun keeps its rules for equal items and empty lists. */
 final class LoopListsTest {

@@ -1,6 +1,5 @@
 package dev.tasuki.workflows.interpreter;
 
-import dev.tasuki.runs.view.RunView;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.gatedGroup;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.head;
@@ -18,6 +17,7 @@ import dev.tasuki.runbook.definition.OnTimeout;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.loop.CoveredLoop;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.message.Text;
@@ -48,7 +48,8 @@ final class RerunTest {
         Optional.empty(),
         OnTimeout.HOLD,
         List.of(),
-        ItemCount.parse(tolerate), Optional.empty());
+        ItemCount.parse(tolerate),
+        Optional.empty());
   }
 
   private static Step script(String id, String host) {
@@ -110,7 +111,8 @@ final class RerunTest {
     assertThat(hosts(request)).containsExactly("w4", "w5", "w6");
     assertThat(request.ask()).endsWith(" (3/6)");
     assertThat(said(request).getFirst()).endsWith("It covers 3 of 6 items; " + leftOut);
-    assertThat(end.result().english()).isEqualTo("hosts: this run covered 3 of 6 items; " + leftOut);
+    assertThat(end.result().english())
+        .isEqualTo("hosts: this run covered 3 of 6 items; " + leftOut);
     assertThat(end.results().caveat()).isEmpty();
   }
 
@@ -176,8 +178,8 @@ final class RerunTest {
     World first = reporting(runbook, FAILED, DONE, DONE, LOST).pass(Duration.ofMinutes(1));
     String unknown = first.view().open().held().getFirst().path();
     OpenApproval request = again(first.abort(unknown, false).ended(RunState.ABORTED), runbook);
-World second = rerun(first, runbook, DONE, DONE).ended(RunState.DONE);
-assertThat(second.view().results().caveat()).contains(RunState.INCOMPLETE);
+    World second = rerun(first, runbook, DONE, DONE).ended(RunState.DONE);
+    assertThat(second.view().results().caveat()).contains(RunState.INCOMPLETE);
 
     assertThat(hosts(request)).containsExactly("d1", "w3");
     assertThat(said(request).getLast()).contains("1 item whose outcome is unknown: w2");
@@ -190,6 +192,8 @@ assertThat(second.view().results().caveat()).contains(RunState.INCOMPLETE);
     OpenApproval request = again(first, gated(loop("host", "['h2', 'h3']", "2", update)));
 
     assertThat(hosts(request)).containsExactly("h2");
-    assertThat(said(request).getFirst()).endsWith("1 unfinished item that is no longer in the list; it leaves out 1 item that was done or is new in the list: h3.");
+    assertThat(said(request).getFirst())
+        .endsWith(
+            "1 unfinished item that is no longer in the list; it leaves out 1 item that was done or is new in the list: h3.");
   }
 }

@@ -1,7 +1,5 @@
 package dev.tasuki.cli.importer.markdown;
 
-import java.util.Locale;
-import java.util.regex.MatchResult;
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.shell.CommandLines;
@@ -15,10 +13,12 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -40,7 +40,8 @@ final class Certainty {
           "(?i)\\bon\\s(?:the|each|every|an?|all)\\s(?:\\S+\\s){0,2}"
               + MACHINE
               + "|\\bbastion\\b|(?:ノード|サーバー?|ホスト|インスタンス)上?で");
-  private static final String PLACE = "(?<!service\\s)(?:cluster|context|account|profile|kubeconfig)";
+  private static final String PLACE =
+      "(?<!service\\s)(?:cluster|context|account|profile|kubeconfig)";
   private static final String PLACE_JA = "(?:クラスター?|コンテキスト|(?<!サービス)アカウント|プロファイル|kubeconfig)";
 
   /** Tells the reader to work on another cluster or account from here on. */

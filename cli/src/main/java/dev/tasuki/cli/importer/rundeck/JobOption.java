@@ -27,7 +27,8 @@ record JobOption(String parameter, String value, String delimiter, boolean mayBe
   }
 
   /** Empty for a password that Rundeck logs in with. Only a script that names it gets it. */
-  static Optional<JobOption> declare(String name, JobFields option, boolean isNumber, Draft draft, JobNotes notes) {
+  static Optional<JobOption> declare(
+      String name, JobFields option, boolean isNumber, Draft draft, JobNotes notes) {
     option.skip("sortIndex", "valuesListDelimiter", "sortValues");
     option.skipIf("hidden", "false");
     option.skipIf("type", "text");
@@ -64,7 +65,8 @@ record JobOption(String parameter, String value, String delimiter, boolean mayBe
       definition.put("choices", values);
     }
     String regex = option.text("regex");
-    definition.putAll(map("pattern", regex.isEmpty() && isNumber && !enforced ? "-?[0-9]+" : regex));
+    definition.putAll(
+        map("pattern", regex.isEmpty() && isNumber && !enforced ? "-?[0-9]+" : regex));
     boolean all = option.flag("multivalueAllSelected") && several;
     String preset = option.text("value");
     boolean mayBeEmpty = !option.flag("required");

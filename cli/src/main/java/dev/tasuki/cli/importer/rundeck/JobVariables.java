@@ -31,7 +31,7 @@ final class JobVariables {
   JobVariables(Draft draft, JobNotes notes, JobFields job) {
     this.draft = draft;
     this.notes = notes;
- this.commands = job.peekAll("sequence");
+    this.commands = job.peekAll("sequence");
     JobFields byName = job.fields("options");
     boolean named = !byName.keys().isEmpty() && byName.peek("name").isEmpty();
     if (named) {

@@ -233,7 +233,8 @@ record SsmActions(Draft draft, SsmValues values) {
     String filled = values.text(written);
     if (!DraftText.isConstant(filled)) {
       // PT1H30M becomes 1h30m. Any other form fails the step.
-      String time = "duration((%s).replace('PT', '').lowerAscii())".formatted(values.asText(filled));
+      String time =
+          "duration((%s).replace('PT', '').lowerAscii())".formatted(values.asText(filled));
       return new DraftStep().set("wait", DraftText.of(time));
     }
     try {

@@ -156,8 +156,7 @@ public final class RunAutomation {
       @Describe(value = "Id of the execution.", example = "2f0b7a4e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
           @Bounds(max = "64")
           String executionId,
-      @Describe(value = "It succeeded.", example = "true")
-          boolean ok,
+      @Describe(value = "It succeeded.", example = "true") boolean ok,
       @Describe(value = "Success, Failed, TimedOut or Cancelled.", example = "Success")
           @Bounds(max = "64")
           String status,

@@ -78,8 +78,7 @@ public final class RunCommand {
       @Describe(value = "Id of the command.", example = "2f0b7a4e-6a0e-4f0e-9c0e-2f4f6d1f1c11")
           @Bounds(max = "64")
           String commandId,
-      @Describe(value = "It succeeded on all instances.", example = "true")
-          boolean ok,
+      @Describe(value = "It succeeded on all instances.", example = "true") boolean ok,
       @Describe(
               value = "One entry for each instance.",
               example = "[ { instanceId: i-0123456789abcdef0, status: Success } ]")

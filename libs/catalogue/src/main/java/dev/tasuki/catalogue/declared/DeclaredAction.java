@@ -241,6 +241,7 @@ public record DeclaredAction(
         field.description(),
         field.example(),
         field.max(),
-        field.words(), field.fields().stream().map(DeclaredAction::output).toList());
+        field.words(),
+        field.fields().stream().map(DeclaredAction::output).toList());
   }
 }

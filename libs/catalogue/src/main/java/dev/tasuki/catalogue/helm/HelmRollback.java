@@ -15,8 +15,8 @@ import java.time.Duration;
 
 /**
  * {@code helm.rollback}: runs {@code helm rollback --wait} in a Job, which runs once even if the
- * worker fails. A Helm failure is reported in the result ({@code ok} is false). The release may then be
- * partly rolled back; {@code helm.history} shows its state.
+ * worker fails. A Helm failure is reported in the result ({@code ok} is false). The release may
+ * then be partly rolled back; {@code helm.history} shows its state.
  */
 public final class HelmRollback {
   public static final ActionContract<Input, Output> CONTRACT =

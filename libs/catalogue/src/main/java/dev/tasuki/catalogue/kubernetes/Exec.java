@@ -105,8 +105,7 @@ public final class Exec {
 
   @TypeName("kubernetes.Exec.Output")
   public record Output(
-      @Describe(value = "It ended with exit code 0.", example = "true")
-          boolean succeeded,
+      @Describe(value = "It ended with exit code 0.", example = "true") boolean succeeded,
       @Describe(value = "Exit code; -1 if there is none.", example = "0") long exitCode,
       @Describe(
               value = "Why it ended otherwise, as Kubernetes says; empty if it succeeded.",

@@ -100,8 +100,7 @@ public final class RunJob {
   public record Output(
       @Describe(value = "False if a lost attempt of this step had begun it.", example = "true")
           boolean changed,
-      @Describe(value = "It ended with exit code 0.", example = "true")
-          boolean succeeded,
+      @Describe(value = "It ended with exit code 0.", example = "true") boolean succeeded,
       @Describe(value = "Exit code of its program; -1 if there is none.", example = "0")
           long exitCode,
       @Describe(

@@ -15,10 +15,10 @@ import java.util.stream.Stream;
  * The unfinished items of an earlier run, to which a new run is limited.
  *
  * @param of the id of that run
- * @param loops the {@link #key keys} of the unfinished items of each outermost loop, by {@code RUNBOOK
- *     PATH}
- * @param items those keys, and two for each unfinished item inside such a one: of its value
- *     alone, and together with the values around it
+ * @param loops the {@link #key keys} of the unfinished items of each outermost loop, by {@code
+ *     RUNBOOK PATH}
+ * @param items those keys, and two for each unfinished item inside such a one: of its value alone,
+ *     and together with the values around it
  * @param ran some of the changes that have already run on them, by their labels
  * @param ranCount how many such changes there are
  * @param unknown the keys of the outermost items that are left out for an unknown outcome
@@ -30,7 +30,8 @@ public record Rerun(
     List<String> items,
     List<String> ran,
     int ranCount,
-    List<String> unknown, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notBegun) {
+    List<String> unknown,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notBegun) {
   private static final int DIGITS = 16;
 
   public Rerun {
@@ -38,7 +39,7 @@ public record Rerun(
     items = List.copyOf(items);
     ran = List.copyOf(ran);
     unknown = List.copyOf(unknown);
-notBegun = List.copyOf(notBegun);
+    notBegun = List.copyOf(notBegun);
   }
 
   /** Identifies an item by its value. */
@@ -53,14 +54,15 @@ notBegun = List.copyOf(notBegun);
   }
 
   /**
-   * The items that a loop takes in the new run. Every loop over an unfinished item is limited, or one
-   * might stop hosts that the next would not start. A loop without any is repeated, like a step.
+   * The items that a loop takes in the new run. Every loop over an unfinished item is limited, or
+   * one might stop hosts that the next would not start. A loop without any is repeated, like a
+   * step.
    *
    * @param around the values of the items that enclose the loop, the outermost last
    */
   public List<Object> select(List<Object> around, List<Object> all) {
     Set<String> failed = Set.copyOf(items);
-    
+
     boolean inFailedItem = !around.isEmpty() && failed.contains(key(around.getLast()));
     List<Object> known = withoutUnknown(all);
     List<Object> taken =
@@ -92,8 +94,7 @@ notBegun = List.copyOf(notBegun);
   public Text inWords() {
     String named = String.join(", ", ran) + (ranCount > ran.size() ? ", …" : "");
     return ranCount == 0
-            ? Text.of("rerun.nothing-ran", of)
-            : Text.of("rerun.ran", of, ranCount, named);
-    
+        ? Text.of("rerun.nothing-ran", of)
+        : Text.of("rerun.ran", of, ranCount, named);
   }
 }

@@ -99,7 +99,8 @@ public record RunView(
   public boolean offersRerun() {
     return state().ended()
         && !reasonNamesRun()
-        && loops.stream().anyMatch(it -> it.failures() > 0 || (!state().good() && it.stoppedHalfway()))
+        && loops.stream()
+            .anyMatch(it -> it.failures() > 0 || (!state().good() && it.stoppedHalfway()))
         && loops.stream().allMatch(it -> it.count(ItemState.UNDONE) == 0);
   }
 

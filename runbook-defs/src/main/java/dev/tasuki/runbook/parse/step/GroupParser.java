@@ -99,7 +99,9 @@ public final class GroupParser {
             group.cover(),
             group.timeout(),
             group.onTimeout(),
-            waves, tolerate, repeats));
+            waves,
+            tolerate,
+            repeats));
   }
 
   private static Optional<ItemCount> count(String key, Scalar written, MappingReader reader) {

@@ -1,6 +1,5 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
-import dev.tasuki.workflows.interpreter.context.ReportedFailures;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -15,6 +14,7 @@ import dev.tasuki.runs.view.parts.StoredEvidence;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.CauseDoubts;
 import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.ReportedFailures;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.ServiceCall;
 import dev.tasuki.workflows.interpreter.context.ValueText;

@@ -1,21 +1,21 @@
 package dev.tasuki.workflows.interpreter.context;
 
-import java.util.ArrayList;
-import dev.tasuki.values.json.Json;
-import dev.tasuki.record.Mode;
-import dev.tasuki.workflows.interpreter.state.RuleChange;
-import java.util.Set;
-import dev.tasuki.values.message.ShortList;
-import java.util.TreeSet;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runs.signed.Rerun;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** The items of loops, which a gate around a loop may need before the loop is entered. */
 public final class LoopItems {

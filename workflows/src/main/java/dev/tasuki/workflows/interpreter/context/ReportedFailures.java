@@ -1,21 +1,22 @@
 package dev.tasuki.workflows.interpreter.context;
 
 import dev.tasuki.attempt.ActionAnswer;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
 import dev.tasuki.catalogue.FailureFields;
-import dev.tasuki.runbook.outline.FieldUse;
 import dev.tasuki.protocol.activity.Keeping;
+import dev.tasuki.runbook.outline.FieldUse;
+import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import dev.tasuki.workflows.interpreter.state.RuleChange;
-import dev.tasuki.values.message.ShortList;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.tasuki.values.message.Text;
+import org.jspecify.annotations.Nullable;
+
 /** Recognizes a change that has answered, and says in a field of its output that it has failed. */
 public record ReportedFailures(Run run) {
   private static final int MOST_ENTRIES = 3;

@@ -1,13 +1,14 @@
 package dev.tasuki.workflows.interpreter.context;
 
-import java.util.ArrayList;
-import java.util.List;
-import dev.tasuki.workflows.interpreter.state.LoopMemory;
-import java.util.Optional;
-import dev.tasuki.runs.signed.Rerun;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.signed.Rerun;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.state.LoopMemory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
 /** The part of a loop's list that a rerun takes, and the part that it leaves out. */
 record RerunItems(Run run, Node loop) {
   /**

@@ -2,11 +2,12 @@ package dev.tasuki.workflows.interpreter.context;
 
 import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.runbook.definition.ChildMode;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
-import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.outline.Slot;
-import dev.tasuki.runbook.definition.Step;
+
 /** Tells the steps that change a system from reads, messages, tickets and the like. */
 public final class SystemChanges {
   private SystemChanges() {}

@@ -156,7 +156,8 @@ final class ApprovalRequests {
       if (run.memory.follows(RuleChange.GATE_REFUSES_A_LIST_THAT_IS_TOO_LONG)) {
         new LoopLengths(run).check(approvals.inside(node));
       }
-      gate.ask = Run.cut(run.templates.text(node, node.gate().orElseThrow().ask()), 1000) + shares(node);
+      gate.ask =
+          Run.cut(run.templates.text(node, node.gate().orElseThrow().ask()), 1000) + shares(node);
       long characters = 0;
       for (Node covered : approvals.covered(node)) {
         Step.Action action = covered.action();
@@ -201,10 +202,16 @@ final class ApprovalRequests {
   /** The author's question knows nothing of a rerun, so this adds its share of each list: (3/6). */
   private String shares(Node gate) {
     List<String> shares = new ArrayList<>();
-    for (Node node : run.start.body().rerun().isPresent() ? approvals.inside(gate) : List.<Node>of()) {
-      run.step(node).loop.selection().ifPresent(it -> shares.add(node.children.size() + "/" + it.listed()));
+    for (Node node :
+        run.start.body().rerun().isPresent() ? approvals.inside(gate) : List.<Node>of()) {
+      run.step(node)
+          .loop
+          .selection()
+          .ifPresent(it -> shares.add(node.children.size() + "/" + it.listed()));
     }
-    return shares.isEmpty() ? "" : " (" + String.join(", ", shares.stream().distinct().toList()) + ")";
+    return shares.isEmpty()
+        ? ""
+        : " (" + String.join(", ", shares.stream().distinct().toList()) + ")";
   }
 
   /** Holds the refused action if a responder can override its inputs, and otherwise the gate. */

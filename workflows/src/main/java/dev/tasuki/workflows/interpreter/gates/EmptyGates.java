@@ -1,13 +1,14 @@
 package dev.tasuki.workflows.interpreter.gates;
 
-import java.util.List;
-import dev.tasuki.workflows.interpreter.context.LoopItems;
-import dev.tasuki.workflows.interpreter.context.Node;
-import dev.tasuki.workflows.interpreter.state.RuleChange;
-import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.workflows.interpreter.context.LoopItems;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.SystemChanges;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import java.util.List;
+
 /**
  * Finds a gate that has nothing to ask about, because its loops are empty. Such a gate is not
  * passed, so a change that runs inside it after all still requests an approval.
@@ -21,7 +22,8 @@ record EmptyGates(Run run, Approvals approvals) {
     try {
       List<Node> ahead = approvals.inside(gate);
       return ahead.stream()
-              .anyMatch(it -> isEmptyLoop(it) && (it == gate || SystemChanges.inside(run, it.placed)))
+              .anyMatch(
+                  it -> isEmptyLoop(it) && (it == gate || SystemChanges.inside(run, it.placed)))
           && ahead.stream().noneMatch(this::needsApproval);
     } catch (RunbookException e) {
       // Preparing the request meets the same error, and holds the gate for it.
@@ -40,6 +42,8 @@ record EmptyGates(Run run, Approvals approvals) {
     return run.tree.approvable(node)
         || node.step instanceof Step.Run
         || (node.step instanceof Step.Loop && node.children.isEmpty() && !isEmptyLoop(node))
-        || node.lastly.stream().flatMap(it -> it.withInner().stream()).anyMatch(this::needsApproval);
+        || node.lastly.stream()
+            .flatMap(it -> it.withInner().stream())
+            .anyMatch(this::needsApproval);
   }
 }

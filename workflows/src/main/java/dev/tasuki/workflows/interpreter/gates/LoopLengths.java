@@ -12,7 +12,10 @@ import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
 import java.util.List;
 
-/** Finds a loop under a gate that is certain to fail, because of the length or the items of its list. */
+/**
+ * Finds a loop under a gate that is certain to fail, because of the length or the items of its
+ * list.
+ */
 record LoopLengths(Run run) {
   /**
    * Checks the steps that are still to come, and their cleanups.

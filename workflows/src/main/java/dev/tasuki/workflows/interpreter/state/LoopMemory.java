@@ -1,7 +1,7 @@
 package dev.tasuki.workflows.interpreter.state;
 
-import dev.tasuki.values.message.Text;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.util.List;
 import java.util.Optional;

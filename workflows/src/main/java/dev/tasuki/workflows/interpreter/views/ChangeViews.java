@@ -1,6 +1,5 @@
 package dev.tasuki.workflows.interpreter.views;
 
-import dev.tasuki.workflows.interpreter.context.SystemChanges;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.standing.StandingProof;
@@ -13,6 +12,7 @@ import dev.tasuki.workflows.interpreter.changes.ChangeOutcome;
 import dev.tasuki.workflows.interpreter.context.ChangeList;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.SystemChanges;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
 import java.util.ArrayList;

@@ -160,7 +160,8 @@ final class CoveredItems {
     Step.Loop written = (Step.Loop) loop.step;
     return LoopItems.areMany(loop)
         || !written.waves().isEmpty()
-        || written.tolerate().isPresent() || written.repeats().isPresent()
+        || written.tolerate().isPresent()
+        || written.repeats().isPresent()
         || run.start.body().rerun().isPresent();
   }
 
@@ -186,7 +187,9 @@ final class CoveredItems {
                 LoopViews.group(run, ItemState.WAITING, group, differences(group.getFirst())))
             .toList(),
         only.isPresent() ? 0 : values.size() - shown.stream().mapToInt(List::size).sum(),
-        earlier.english(), earlier, written.repeats());
+        earlier.english(),
+        earlier,
+        written.repeats());
   }
 
   private List<String> uncounted() {
@@ -220,7 +223,11 @@ final class CoveredItems {
             Text.join(
                 " ",
                 said,
-                Text.of("rerun.covers", loop.children.size(), it.listed(), Text.sentences(it.leftOut()))))
+                Text.of(
+                    "rerun.covers",
+                    loop.children.size(),
+                    it.listed(),
+                    Text.sentences(it.leftOut()))))
         .orElse(said);
   }
 

@@ -1,15 +1,15 @@
 package dev.tasuki.workflows.interpreter.views;
 
-import dev.tasuki.workflows.interpreter.context.LeftOpenWarnings;
-import java.util.Optional;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.signed.Rerun;
 import dev.tasuki.runs.view.loop.ItemState;
+import dev.tasuki.workflows.interpreter.context.LeftOpenWarnings;
 import dev.tasuki.workflows.interpreter.context.LoopItems;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -76,7 +76,9 @@ record FailedItems(Run run) {
     return run.step(loop).inside.entered();
   }
 
-  /** An item was still at work when the run ended, or may have been in a lost part of its history. */
+  /**
+   * An item was still at work when the run ended, or may have been in a lost part of its history.
+   */
   private boolean isInDoubt(ItemState state) {
     return state == ItemState.UNKNOWN
         || state == ItemState.RUNNING

@@ -1,16 +1,17 @@
 package dev.tasuki.workflows.interpreter.views;
 
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.SystemChanges;
+import dev.tasuki.workflows.interpreter.state.LoopMemory;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import java.util.ArrayList;
 import java.util.List;
-import dev.tasuki.workflows.interpreter.state.LoopMemory;
-import dev.tasuki.workflows.interpreter.context.Node;
 import java.util.Optional;
-import dev.tasuki.workflows.interpreter.state.RuleChange;
-import dev.tasuki.workflows.interpreter.context.Run;
-import dev.tasuki.values.message.ShortList;
-import dev.tasuki.runbook.definition.Step;
-import dev.tasuki.workflows.interpreter.context.SystemChanges;
-import dev.tasuki.values.message.Text;
+
 /** Says in a run's result which of its loops were empty, or were limited to some of their items. */
 record LoopCoverage(Run run) {
   private static final int MOST_NAMED = 3;

@@ -1,6 +1,5 @@
 package dev.tasuki.workflows.interpreter.views;
 
-import dev.tasuki.workflows.interpreter.context.SystemChanges;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.view.StepState;
@@ -9,6 +8,7 @@ import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.SystemChanges;
 import dev.tasuki.workflows.interpreter.state.LoopMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.ArrayList;

@@ -1,8 +1,5 @@
 package dev.tasuki.workflows.interpreter.views;
 
-import dev.tasuki.workflows.interpreter.context.SystemChanges;
-import dev.tasuki.incidents.text.Bookkeeping;
-import dev.tasuki.runbook.definition.ChildMode;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.view.CleanUp;
@@ -14,6 +11,7 @@ import dev.tasuki.workflows.interpreter.changes.ChangeOutcome;
 import dev.tasuki.workflows.interpreter.context.ChangeList;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
+import dev.tasuki.workflows.interpreter.context.SystemChanges;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import java.util.ArrayList;
@@ -50,9 +48,11 @@ public record RunResult(Text message, Optional<String> caveat) {
       Optional<Text> missed = new MissedSteps(run).inWords();
       LoopCoverage loops = new LoopCoverage(run);
       List<Text> remarks =
-          Stream.concat(missed.stream(), loops.remarks(!ofSystems(run).isEmpty()).stream()).toList();
+          Stream.concat(missed.stream(), loops.remarks(!ofSystems(run).isEmpty()).stream())
+              .toList();
       return new RunResult(
-          Optional.of(Text.sentences(remarks)).filter(_ -> !remarks.isEmpty())
+          Optional.of(Text.sentences(remarks))
+              .filter(_ -> !remarks.isEmpty())
               .map(it ->
                   run.memory.outputs.isPresent()
                       ? Text.of("result.sentence", it)
@@ -143,8 +143,8 @@ public record RunResult(Text message, Optional<String> caveat) {
   }
 
   private static List<ChangeList.ChangedStep> ofSystems(Run run) {
-    return run.changes.all().stream().filter(it -> SystemChanges.includes(run, it.node().step)).toList();
+    return run.changes.all().stream()
+        .filter(it -> SystemChanges.includes(run, it.node().step))
+        .toList();
   }
-
-  
 }

@@ -168,8 +168,10 @@ public final class Walker implements Walk {
     if (wantsLocks(node) && locks.missing(node)) {
       return;
     }
-    if (node.gate().isPresent() && run.gate(node).state != GateMemory.State.PASSED && !gates.hasNothingToAsk(node)) {
- run.begin(node);
+    if (node.gate().isPresent()
+        && run.gate(node).state != GateMemory.State.PASSED
+        && !gates.hasNothingToAsk(node)) {
+      run.begin(node);
       gates.ask(node, node, run.gate(node).whyAskedAnew());
       return;
     }

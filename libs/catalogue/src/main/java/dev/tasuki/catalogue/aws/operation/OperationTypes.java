@@ -56,12 +56,7 @@ final class OperationTypes {
     fields.removeIf(field -> field.name().equals(name));
     fields.add(
         new Output(
-            name,
-            type,
-            description,
-            example(type, "…"),
-            Optional.empty(),
-            List.of(), List.of()));
+            name, type, description, example(type, "…"), Optional.empty(), List.of(), List.of()));
   }
 
   private static Input input(String within, FieldTree field) {

@@ -85,8 +85,7 @@ public final class RestoreVersions {
   @TypeName("aws.procedure.RestoreVersions.Output")
   public record Output(
       @Describe(value = "False if it was so already.", example = "true") boolean changed,
-      @Describe(value = "No object failed.", example = "true")
-          boolean ok,
+      @Describe(value = "No object failed.", example = "true") boolean ok,
       @Describe(value = "Objects that are as asked for now.", example = "412") long done,
       @Describe(value = "Objects that S3 refused, or that somebody wrote meanwhile.", example = "0")
           long failed,

@@ -20,7 +20,8 @@ record LoopRows(OpenApproval request, Locale language) {
   void addTo(CardRows rows) {
     rows.add(CardRow.Place.WARNING, "again", lines(loop -> Stream.of(loop.earlierText())));
     rows.add(CardRow.Place.WARNING, "differing", lines(LoopRows::differing));
-    rows.add(CardRow.Place.SUBJECT, "items", lines(loop -> Stream.concat(items(loop), repeats(loop))));
+    rows.add(
+        CardRow.Place.SUBJECT, "items", lines(loop -> Stream.concat(items(loop), repeats(loop))));
     rows.add(CardRow.Place.SUBJECT, "pace", lines(loop -> Stream.of(pace(loop))));
     rows.add(CardRow.Place.SUBJECT, "stops", lines(loop -> Stream.of(stops(loop))));
     request

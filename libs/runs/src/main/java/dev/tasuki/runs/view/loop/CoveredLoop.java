@@ -1,9 +1,9 @@
 package dev.tasuki.runs.view.loop;
 
-import java.util.Optional;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A loop that an approval request covers.
@@ -28,7 +28,8 @@ public record CoveredLoop(
     List<ItemGroup> groups,
     int others,
     String earlier,
-    @Beside Text earlierText, Optional<String> repeats) {
+    @Beside Text earlierText,
+    Optional<String> repeats) {
   public CoveredLoop {
     waves = List.copyOf(waves);
     uncounted = List.copyOf(uncounted);
