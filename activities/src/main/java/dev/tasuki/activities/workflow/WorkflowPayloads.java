@@ -64,7 +64,7 @@ final class WorkflowPayloads {
     return action.checkedOutput(whole);
   }
 
-  private static @Nullable Object decode(Payload payload) {
+  static @Nullable Object decode(Payload payload) {
     String encoding = payload.getMetadataOrDefault(ENCODING, ByteString.EMPTY).toStringUtf8();
     if (encoding.equals("binary/null")) {
       return null;

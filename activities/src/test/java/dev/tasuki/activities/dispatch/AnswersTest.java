@@ -165,6 +165,19 @@ final class AnswersTest {
   }
 
   @Test
+  void aResultMayHave4MiBOr64KiBWithoutAStore(@TempDir Path folder) {
+    ActionCall call = Calls.of("node", "n1");
+    int besides = Json.write(cordoned("").output()).length();
+    Map.of(none, 64 << 10, new Answers(Optional.of(new PayloadFolder(folder))), 4 << 20)
+        .forEach((answers, limit) -> {
+          String largest = "x".repeat(limit - besides);
+          assertThat(changed(answers, call, largest).changed()).isTrue();
+          assertThatThrownBy(() -> changed(answers, call, largest + "x"))
+              .hasMessageContaining("more than the " + limit);
+        });
+  }
+
+  @Test
   void whatIsLargeTravelsWhereItCanBeStored(@TempDir Path folder) {
     Answers storing = new Answers(Optional.of(new PayloadFolder(folder)));
     assertThat(changed(storing, Calls.of("node", "n1"), LONG).output())

@@ -139,14 +139,18 @@ class BundleFileTest {
         () -> Bundle.of("3f2a9c1", MADE, new TreeMap<>(Map.of("a.yaml", large + "#"))),
         "\"a.yaml\" is larger than 1 MiB");
     SortedMap<String, String> heavy = new TreeMap<>();
-    for (int i = 0; i < 9; i++) {
+    for (int i = 0; i < 8; i++) {
       heavy.put("a" + i + ".yaml", large);
     }
-    assertRefused(() -> Bundle.of("3f2a9c1", MADE, heavy), "9437184 bytes");
+    assertThat(Bundle.of("3f2a9c1", MADE, heavy).files().size()).isEqualTo(8);
+    heavy.put("b.yaml", "#");
+    assertRefused(() -> Bundle.of("3f2a9c1", MADE, heavy), "8388609 bytes");
     SortedMap<String, String> many = new TreeMap<>();
-    for (int i = 0; i <= Bundle.MOST_FILES; i++) {
+    for (int i = 0; i < 2_000; i++) {
       many.put("a" + i + ".yaml", "");
     }
+    assertThat(Bundle.of("3f2a9c1", MADE, many).files()).hasSize(2_000);
+    many.put("b.yaml", "");
     assertRefused(() -> Bundle.of("3f2a9c1", MADE, many), "2001 files");
     assertRefused(() -> Bundle.of("3f2a9c1", MADE, new TreeMap<>()), "0 files");
   }

@@ -182,6 +182,15 @@ class ScriptFilesTest {
   }
 
   @Test
+  void aScriptMayHave65536Characters() throws IOException {
+    String longest = "#".repeat(65_536);
+    write("a.yaml", reading("file: a.sh"));
+    write("a.sh", longest);
+
+    assertThat(scripts(load())).containsExactly(longest);
+  }
+
+  @Test
   void aWatchNoticesTheNamedScriptsOnly() throws IOException {
     write("a.yaml", reading("file: a.sh"));
     FileWatch watch = new FileWatch(List.of(folder));

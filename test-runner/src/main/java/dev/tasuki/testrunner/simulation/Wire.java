@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * Passes values through the workers' data converter. So the receiver gets the types that it would
- * get from a history, and a value that is too large is refused.
+ * get from a history.
  */
 final class Wire {
   private final DataConverter data = TasukiData.converter(Optional.of(new PayloadMemory()));

@@ -1,10 +1,7 @@
 package dev.tasuki.testrunner.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,13 +11,5 @@ final class WireTest {
   void aValueArrivesWithTheTypesOfItsJson() {
     assertThat(new Wire().carry(List.of(1L, Duration.ofMinutes(1)), Object.class))
         .isEqualTo(List.of(1, "PT1M"));
-  }
-
-  @Test
-  void aValueThatNoPayloadStoreTakesIsRefused() {
-    assertThatThrownBy(() -> new Wire().encode("x".repeat(16 << 20)))
-        .isInstanceOfSatisfying(
-            RunbookException.class,
-            e -> assertThat(e.error()).isEqualTo(RunbookError.VALUE_TOO_LARGE));
   }
 }

@@ -30,6 +30,7 @@ final class Choices {
           Fault.UNATTENDED,
           Command.RETRY_WITH_OTHER_INPUT,
           Command.PASS_FREEZE,
+          Command.RETRY_FAILED,
           Command.SKIP_ITEM,
           Command.SKIP_WAITING_ITEM);
 

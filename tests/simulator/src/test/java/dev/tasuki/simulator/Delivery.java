@@ -5,8 +5,10 @@ import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.problem.RunbookError;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** One attempt of an activity on a worker, with the fault that hits it. */
 final class Delivery {
@@ -48,6 +50,9 @@ final class Delivery {
     } else {
       fault = scene.choices.at(point, 0.025, Fault.OF_ANY_ATTEMPT);
     }
+    if (fault.isEmpty() && SimulatedActions.hasLog(activity)) {
+      fault = scene.choices.at(point + " answers", 0.15, List.of(Fault.RESULT_LARGE));
+    }
     fault.ifPresent(it -> scene.occurred(it.what(), point));
     return new Delivery(input, fault, doubts);
   }
@@ -58,6 +63,16 @@ final class Delivery {
 
   boolean has(Fault kind) {
     return fault.isPresent() && fault.get().what() == kind;
+  }
+
+  /** The output, with a log of up to one and a half times what a run may keep, if it has one. */
+  Map<String, Object> withLog(Map<String, Object> output) {
+    Map<String, Object> all = new TreeMap<>(output);
+    if (has(Fault.RESULT_LARGE)) {
+      int length = (int) (degree() * SimulatedExecution.LIMITS.state() / 8);
+      all.put("log", call().step() + ".".repeat(length));
+    }
+    return all;
   }
 
   boolean isFaulty() {

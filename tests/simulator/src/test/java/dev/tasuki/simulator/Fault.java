@@ -36,6 +36,8 @@ enum Fault implements Deviation {
   /** A safe change takes two requests, and its target is paused between them. */
   PAUSED_MIDWAY,
   NOT_READY,
+  /** A shipped action answers with a log that may be more than the run can keep. */
+  RESULT_LARGE,
   /** A probe script fails silently, as if the service that it asks were not up yet. */
   PROBE_FAILS,
   /** The installation has no journal. */

@@ -28,6 +28,7 @@ record HoldAnswers(Scene scene, StepId step, HeldStep held) {
           Command.ACCEPT,
           Command.ACCEPT,
           Command.RETRY_FAILED,
+          Command.RETRY_FAILED,
           Command.ABORT_AND_UNDO,
           Command.ABORT_AND_LEAVE);
 

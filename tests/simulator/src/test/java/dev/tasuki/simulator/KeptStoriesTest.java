@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class KeptStoriesTest {
   private static final Path FOLDER = Path.of("src/test/resources/stories");
   private static final int RULES_OF_0_5_0 = 9;
+  private static final int RULES_OF_0_6_0 = 10;
 
   static List<String> names() throws IOException {
     try (Stream<Path> files = Files.list(FOLDER)) {
@@ -68,6 +69,8 @@ final class KeptStoriesTest {
           probe-fails-after-a-reboot | refund a on
           dead-host | restart a on, restart c on
           list-too-long | ''
+          abort-after-a-read-that-does-not-fit | close a on, undo a on
+          undo-of-a-change-that-fills-the-run | raise a on, lower a r1
           """)
   void theTargetsGetExactlyTheRightEffects(String name, String effects) throws IOException {
     Play play = assertHolds(name, RuleChange.LATEST);
@@ -95,6 +98,16 @@ final class KeptStoriesTest {
   void aRunOfTheLastReleaseIsProtectedOrRefusesTheCommand(String name, String line)
       throws IOException {
     assertThat(assertHolds(name, RULES_OF_0_5_0).report()).contains(line);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "abort-after-a-read-that-does-not-fit, a run keeps more of its reads than it may",
+    "outputs-that-are-too-large, a run ends with outputs that are too large"
+  })
+  void rulesWithoutLimitsOfSizeAreFoundOut(String name, String violation) throws IOException {
+    assertThat(play(name, RULES_OF_0_6_0).violation().orElseThrow())
+        .hasMessageContaining(violation);
   }
 
   /** The failed {@code finally} is held again, and can then be retried, only if it is not done. */

@@ -42,10 +42,10 @@ final class RealTemporalIT {
    */
   private static final int MOST_PLAYS = 4;
 
-  /** These need exact times, or control of the server. */
+  /** These need exact times, control of the server, or the small limits of the simulation. */
   private static final Pattern LEFT_OUT =
       Pattern.compile(
-          "is scheduled| timer|tasuki\\.|/release|/look|/identify|=(no-worker|host-d|continues|terminated|reset|history|failover|no-journal|pause|freeze|wait|answer-late|fence-slow|script-slow|script.run=request-late|retry-with|skip-waiting|unattended|rerun)");
+          "is scheduled| timer|tasuki\\.|/release|/look|/identify|=(no-worker|host-d|continues|terminated|reset|history|failover|no-journal|pause|freeze|wait|answer-late|fence-slow|script-slow|script.run=request-late|retry-with|skip-waiting|unattended|rerun|result-large)");
 
   /** The order of effects would be a race. A child that only shows a form would not be noticed. */
   private static final Pattern RACING =

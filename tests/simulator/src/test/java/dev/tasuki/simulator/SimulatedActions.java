@@ -41,6 +41,10 @@ final class SimulatedActions {
         : declared.risk().changes();
   }
 
+  static boolean hasLog(String action) {
+    return action.startsWith("store.") && ALL.containsKey(action);
+  }
+
   static Repeat repeat(String action) {
     return CATALOGUE.find(action).orElseThrow().repeat();
   }
@@ -73,6 +77,14 @@ final class SimulatedActions {
   private static DeclaredAction action(String name, Risk risk, Repeat repeat, String... inputs) {
     Timing timing =
         risk.changes() ? Timing.ofChange(Duration.ofSeconds(3), Duration.ZERO) : Timing.ofRead();
+    List<ContractSchema.Input> outputs =
+        new ArrayList<>(
+            risk.changes()
+                ? outputsOfChange(name)
+                : List.of(text("text"), DeclaredAction.field("ready", new ValueType.Bool())));
+    if (name.startsWith("store.")) {
+      outputs.add(DeclaredAction.field("log", new ValueType.Maybe(new ValueType.Text())));
+    }
     return new DeclaredAction(
         name,
         "Works on a simulated target.",
@@ -85,9 +97,7 @@ final class SimulatedActions {
         risk.changes() ? List.of("version") : List.of(),
         List.of(),
         Stream.of(inputs).map(SimulatedActions::text).toList(),
-        risk.changes()
-            ? outputsOfChange(name)
-            : List.of(text("text"), DeclaredAction.field("ready", new ValueType.Bool())),
+        outputs,
         name.startsWith("store.")
             ? new ActionOrigin.Bundled(risk.changes() ? "store.Change" : "store.Read")
             : new ActionOrigin.PluginJar(Path.of("plugin.jar"), "sha256:0", "Change"));

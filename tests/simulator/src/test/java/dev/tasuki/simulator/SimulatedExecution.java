@@ -14,6 +14,7 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.interpreter.Interpreter;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.protocol.SizeLimits;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
@@ -42,6 +43,9 @@ import java.util.stream.Stream;
  * with its orders.
  */
 final class SimulatedExecution {
+  /** A story reaches these only with {@link Fault#RESULT_LARGE}. */
+  static final SizeLimits LIMITS = new SizeLimits(40_000, 20_000);
+
   private static final int MOST_AT_ONCE = 200;
 
   final RunInput input;
@@ -127,7 +131,8 @@ final class SimulatedExecution {
                 reference,
                 Lineages.of(input, ids),
                 memory,
-                start.at()),
+                start.at(),
+                LIMITS),
             inherited.copy());
     for (Entry entry : history) {
       if (entry.event.isEmpty()) {
@@ -212,6 +217,7 @@ final class SimulatedExecution {
               || interpreter().memory().ending.isEmpty(),
           "a cancellation that nobody has signed ends a run",
           id());
+      new SizeChecks(scene, id(), interpreter().memory()).check(orders);
       append(new Entry(scene.now(), Optional.of(next), orders));
       orders.forEach(this::queue);
     }

@@ -76,7 +76,7 @@ public final class SimulatedHandlers {
       }
       boolean ready =
           contract.name().equals("store.find") ? !found.isEmpty() : !delivery.has(Fault.NOT_READY);
-      return Map.of("text", "v" + scene.targets.version, "ready", ready);
+      return delivery.withLog(Map.of("text", "v" + scene.targets.version, "ready", ready));
     }
   }
 
@@ -104,7 +104,7 @@ public final class SimulatedHandlers {
               Effect effect = scene.targets.answerTo(request);
               return output(effect.receipt, effect.whole);
             }
-            return output(scene.targets.change(request), true);
+            return delivery.withLog(output(scene.targets.change(request), true));
           });
     }
 

@@ -34,6 +34,7 @@ import dev.tasuki.workflows.interpreter.holds.HeldSteps;
 import dev.tasuki.workflows.interpreter.locks.Locks;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.protocol.SizeLimits;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
@@ -89,7 +90,19 @@ public final class Interpreter {
       Lineage lineage,
       RunMemory memory,
       Instant now) {
-    this.run = new Run(runbook, start, reference, lineage, memory, now);
+    this(runbook, start, reference, lineage, memory, now, SizeLimits.STANDARD);
+  }
+
+  /** The same with other limits, which a simulation can reach with small values. */
+  public Interpreter(
+      PinnedRunbook runbook,
+      Signed<StartRecord> start,
+      RunReference reference,
+      Lineage lineage,
+      RunMemory memory,
+      Instant now,
+      SizeLimits limits) {
+    this.run = new Run(runbook, start, reference, lineage, memory, now, limits);
     this.guards = new Guards(run);
     this.gates = new Gatekeeper(run, guards);
     this.locks = new Locks(run, gates);
@@ -132,6 +145,11 @@ public final class Interpreter {
 
   public RunMemory memory() {
     return run.memory;
+  }
+
+  /** What the run's state weighs, as in {@link SizeLimits#state}. */
+  public long weight() {
+    return run.size.bytes();
   }
 
   /** Whether the run began on 0.5.0 or earlier, whose retries and rollbacks have known faults. */
@@ -403,7 +421,10 @@ public final class Interpreter {
     }
   }
 
-  /** Ends the run after its last step. It still fails if its outputs cannot be evaluated. */
+  /**
+   * Ends the run after its last step. It still fails if its outputs cannot be evaluated, or are too
+   * large.
+   */
   private void atEnd() {
     if (run.dryRun.begun()) {
       run.end(RunState.DONE, run.dryRun.summary(), false);
@@ -411,11 +432,16 @@ public final class Interpreter {
     }
     try {
       Node root = run.tree.root();
-      run.memory.outputs =
-          Optional.of(
-              Kept.write(
-                  StepBindings.evaluate(
-                      run.runbook.definition().outputs(), run.scope.atEnd(root, root.frame))));
+      Object outputs =
+          Kept.write(
+              StepBindings.evaluate(
+                  run.runbook.definition().outputs(), run.scope.atEnd(root, root.frame)));
+      Optional<Text> refusal = run.size.refusalOfOutputs(StepBindings.byName(outputs));
+      if (refusal.isPresent()) {
+        run.end(RunState.FAILED, refusal.get(), false);
+        return;
+      }
+      run.memory.outputs = Optional.of(outputs);
       run.step(root)
           .result
           .markAltered(run.altered.atEnd(root, root.frame, run.runbook.definition().outputs()));

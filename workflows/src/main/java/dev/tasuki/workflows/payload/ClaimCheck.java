@@ -18,6 +18,9 @@ import java.util.Optional;
  * StoredPayload} instead. All values pass through it: starts, results, child inputs, updates and
  * continue-as-new state. References are digests, so a replay reads the same value.
  *
+ * <p>With a store, no value is refused for its size, because that would fail a workflow task for
+ * ever. The interpreter limits what a run keeps, and can hold a step instead.
+ *
  * <p>Only JSON payloads are replaced. Search attributes and the SDK's own payloads either bypass
  * the codec or are not JSON.
  */
@@ -27,9 +30,6 @@ final class ClaimCheck implements PayloadCodec {
 
   /** What a value may weigh that goes to no store: Temporal itself ends runs at 2 MiB. */
   static final int WHOLE_BYTES = 1024 * 1024;
-
-  /** What a value may weigh in the store: it is read within a workflow task. */
-  static final int STORED_BYTES = 16 * 1024 * 1024;
 
   private static final String JSON = "json/plain";
 
@@ -53,19 +53,21 @@ final class ClaimCheck implements PayloadCodec {
     this.recent = new RecentPayloads(recentBytes);
   }
 
-  /** Marks a value that is not to be stored, however large. */
+  /** Marks a value that is stored only if Temporal cannot take it whole. */
   static Payload whole(Payload value) {
     return value.toBuilder().putMetadata(WHOLE_MARK, ByteString.EMPTY).build();
   }
 
+  /** A store, or the digest of a large value, may take longer than the deadlock detector allows. */
   @Override
   public List<Payload> encode(List<Payload> payloads) {
-    return payloads.stream().map(this::encoded).toList();
+    return WorkflowUnsafe.deadlockDetectorOff(() -> payloads.stream().map(this::encoded).toList());
   }
 
   @Override
   public List<Payload> decode(List<Payload> payloads) {
-    return payloads.stream().map(encryption::decrypted).map(this::decoded).toList();
+    return WorkflowUnsafe.deadlockDetectorOff(
+        () -> payloads.stream().map(encryption::decrypted).map(this::decoded).toList());
   }
 
   private Payload encoded(Payload payload) {
@@ -76,15 +78,11 @@ final class ClaimCheck implements PayloadCodec {
         || !StoredPayload.encodingOf(value).equals(JSON)) {
       return value;
     }
-    if (whole || bytes > STORED_BYTES) {
+    if (store.isEmpty()) {
       throw outage(
           new RunbookException(
               RunbookError.VALUE_TOO_LARGE,
-              Text.of(
-                  "payload.too-large",
-                  bytes,
-                  whole ? WHOLE_BYTES : STORED_BYTES,
-                  store.isEmpty() ? Text.of("payload.without-store") : "")));
+              Text.of("payload.too-large", bytes, WHOLE_BYTES, Text.of("payload.without-store"))));
     }
     Payload stored = encryption.forStore(value);
     return new StoredPayload(put(store.get(), stored.getData()), stored.getData().size())
@@ -143,15 +141,12 @@ final class ClaimCheck implements PayloadCodec {
     T ask() throws PayloadStoreException;
   }
 
-  /** A store may take longer than the second that workflow code has. */
   private static <T> T waiting(Asking<T> store, Text outage) {
-    return WorkflowUnsafe.deadlockDetectorOff(() -> {
-      try {
-        return store.ask();
-      } catch (PayloadStoreException e) {
-        throw outage(unreachable(Text.of("cause.with-detail", outage, e.text()), Optional.of(e)));
-      }
-    });
+    try {
+      return store.ask();
+    } catch (PayloadStoreException e) {
+      throw outage(unreachable(Text.of("cause.with-detail", outage, e.text()), Optional.of(e)));
+    }
   }
 
   private static RunbookException unreachable(Text what, Optional<PayloadStoreException> cause) {

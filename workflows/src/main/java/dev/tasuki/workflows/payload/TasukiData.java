@@ -17,6 +17,8 @@ import io.temporal.common.converter.JacksonJsonPayloadConverter;
 import io.temporal.failure.DefaultFailureConverter;
 import io.temporal.internal.worker.WorkflowExecutionException;
 import io.temporal.payload.codec.PayloadCodec;
+import io.temporal.workflow.unsafe.WorkflowUnsafe;
+import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -83,8 +85,9 @@ public final class TasukiData {
   }
 
   /**
-   * Keeps run views out of the payload store. Query results are in no history, and storing each one
-   * would fill the store. The pauses stay out too, because every change in a standby needs them.
+   * Keeps run views out of the payload store, as long as Temporal takes them whole. Query results
+   * are in no history, and storing each one would fill the store. The pauses stay out too, because
+   * every change in a standby needs them.
    */
   private static final class ViewsWhole extends JacksonJsonPayloadConverter {
     private ViewsWhole(ObjectMapper mapper) {
@@ -93,10 +96,15 @@ public final class TasukiData {
 
     @Override
     public Optional<Payload> toData(Object value) {
-      Optional<Payload> data = super.toData(value);
-      return value instanceof RunView || (value instanceof SwitchesState && fitsWhole(value))
+      Optional<Payload> data = WorkflowUnsafe.deadlockDetectorOff(() -> super.toData(value));
+      return value instanceof RunView || value instanceof SwitchesState
           ? data.map(ClaimCheck::whole)
           : data;
+    }
+
+    @Override
+    public <T> T fromData(Payload content, Class<T> type, Type generic) {
+      return WorkflowUnsafe.deadlockDetectorOff(() -> super.fromData(content, type, generic));
     }
   }
 

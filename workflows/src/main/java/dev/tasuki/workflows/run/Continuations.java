@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.run;
 
+import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.json.PackedJson;
 import dev.tasuki.workflows.interpreter.Interpreter;
@@ -7,9 +8,9 @@ import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.run.memo.RunMemo;
-import io.temporal.workflow.ContinueAsNewOptions;
 import io.temporal.workflow.Workflow;
 import io.temporal.workflow.WorkflowInfo;
+import io.temporal.workflow.unsafe.WorkflowUnsafe;
 import java.util.SortedMap;
 
 /** Decides when a run with a long history continues as new, and which state it carries over. */
@@ -95,22 +96,31 @@ final class Continuations {
 
   private boolean isHeavy(RunMemory memory) {
     if (!memory.isCarriedPacked()) {
-      return Json.write(memory).length() > LIGHT;
+      return WorkflowUnsafe.deadlockDetectorOff(() -> Json.write(memory).length() > LIGHT);
     }
-    byte[] json = PackedJson.json(memory);
+    byte[] json = WorkflowUnsafe.deadlockDetectorOff(() -> PackedJson.json(memory));
     if (json.length <= LIGHT_WHEN_PACKED || json.length > MOST_PACKED) {
       return json.length > MOST_PACKED;
     }
     // The worker of a replay may have other settings, or compress differently.
     return Workflow.sideEffect(
         Boolean.class,
-        () -> !hasPayloadStore && PackedJson.pack(json).length() > LIGHT_WHEN_PACKED);
+        () ->
+            !hasPayloadStore
+                && WorkflowUnsafe.deadlockDetectorOff(() -> PackedJson.pack(json)).length()
+                    > LIGHT_WHEN_PACKED);
   }
 
   /** Ends this execution; nothing after it runs. */
   static void goOn(RunInput input, Interpreter interpreter, SortedMap<String, String> messages) {
+    Lineage lineage =
+        Lineages.forNext(interpreter.lineage(), Lineages.RunIds.of(Workflow.getInfo()));
+    Carried carried =
+        WorkflowUnsafe.deadlockDetectorOff(
+            () -> Carried.of(interpreter.memory(), lineage, messages));
+    long weight = WorkflowUnsafe.deadlockDetectorOff(interpreter::weight);
     Workflow.continueAsNew(
-        ContinueAsNewOptions.newBuilder()
+        LargeRuns.nextExecution(weight)
             .setTypedSearchAttributes(
                 input
                     .tags()
@@ -121,11 +131,7 @@ final class Continuations {
             .setMemo(RunMemo.of(input.runbook().definition(), input.start().body()))
             .build(),
         input
-            .goingOn(
-                Carried.of(
-                    interpreter.memory(),
-                    Lineages.forNext(interpreter.lineage(), Lineages.RunIds.of(Workflow.getInfo())),
-                    messages))
+            .goingOn(carried)
             .with(
                 Lineages.descent(input)
                     .map(it -> it.forNext(Workflow.getInfo().getFirstExecutionRunId()))));

@@ -21,6 +21,7 @@ import dev.tasuki.workflows.interpreter.Interpreter;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import dev.tasuki.workflows.payload.TasukiData;
+import io.temporal.workflow.unsafe.WorkflowUnsafe;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -115,7 +116,7 @@ public final class RunHandlers implements RunOperations {
         if (interpreter.told(body.clickId(), body.person()).isEmpty()) {
           journal.counts(decision, body.clickId());
         }
-        heard.accept(interpreter.handle(new Event.Decided(decision), clock.instant()));
+        handle(new Event.Decided(decision));
         return;
       } catch (RunbookException e) {
         why = Text.join(": ", e.error().id(), e.text());
@@ -163,8 +164,14 @@ public final class RunHandlers implements RunOperations {
       return new Answer(false, told.get());
     }
     journal.counts(order, clickId);
-    heard.accept(interpreter.handle(event, clock.instant()));
+    handle(event);
     return new Answer(true, interpreter.told(clickId, person).orElse(Text.EMPTY));
+  }
+
+  /** A large run may take longer than the deadlock detector allows. */
+  private void handle(Event event) {
+    Instant now = clock.instant();
+    heard.accept(WorkflowUnsafe.deadlockDetectorOff(() -> run.get().handle(event, now)));
   }
 
   @Override
@@ -201,7 +208,7 @@ public final class RunHandlers implements RunOperations {
     if (why.isEmpty()) {
       try {
         interpreter.check(order.body());
-        heard.accept(interpreter.handle(new Event.Switched(order), clock.instant()));
+        handle(new Event.Switched(order));
         return;
       } catch (RunbookException e) {
         why = Text.join(": ", e.error().id(), e.text());

@@ -7,6 +7,7 @@ import dev.tasuki.values.json.PackedJson;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.payload.TasukiData;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +77,7 @@ public record RunOutcome(
   }
 
   RunOutcome withLastView(RunView folded) {
-    if (folded.leftOut().isEmpty()) {
+    if (folded.leftOut().isEmpty() || !TasukiData.fitsWhole(folded)) {
       return this;
     }
     String packed = PackedJson.pack(PackedJson.json(folded));

@@ -78,7 +78,6 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   private Optional<RunOutcome> outcome = Optional.empty();
   private Optional<RunExcerpt> shown = Optional.empty();
   private boolean announce;
-  private boolean large;
 
   /** A person has said something since the run was shown last. */
   private boolean heard;
@@ -208,25 +207,30 @@ public final class RunbookWorkflow implements DynamicWorkflow {
         Workflow.newDetachedCancellationScope(() -> run(fine)).run();
       }
     }
-    // Also in a replay, which would otherwise store a large result a second time.
-    RunOutcome end = outcome.orElseThrow().withObjects(interpreter().objects());
-    if (!WorkflowUnsafe.isReplaying()) {
-      watcher.ended(end.outcome(), interpreter()::view);
-      if (interpreter().memory().isCarriedPacked()) {
-        end = end.withLastView(started.noted(interpreter().announced()));
-      }
-    }
+    RunOutcome end = WorkflowUnsafe.deadlockDetectorOff(this::ended);
     if (end.outcome() == RunState.FAILED) {
       throw ApplicationFailure.newNonRetryableFailure(end.message(), end.outcome().word(), end);
     }
     return end;
   }
 
+  private RunOutcome ended() {
+    // Also in a replay, which would otherwise store a large result a second time.
+    RunOutcome end = outcome.orElseThrow().withObjects(interpreter().objects());
+    if (WorkflowUnsafe.isReplaying()) {
+      return end;
+    }
+    watcher.ended(end.outcome(), interpreter()::view);
+    return interpreter().memory().isCarriedPacked()
+        ? end.withLastView(started.noted(interpreter().announced()))
+        : end;
+  }
+
   private void run(Started.Fine fine) {
     Interpreter interpreter = fine.interpreter();
     inbox.addFirst(beginning(fine));
     announce = fine.announcements().wanted();
-    large = LargeRuns.mayHaveManyItems(fine.input().runbook().definition());
+
     fine.announcements().begin();
     ShownState state = new ShownState(fine.input());
     while (outcome.isEmpty()) {
@@ -278,11 +282,8 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   private void take(Interpreter interpreter, Event event) {
     succession.hear(event);
     Instant now = now();
-    // Preparing the request for thousands of steps takes longer than the deadlock detector allows.
-    orders.addAll(
-        large
-            ? WorkflowUnsafe.deadlockDetectorOff(() -> interpreter.handle(event, now))
-            : interpreter.handle(event, now));
+    // Thousands of steps, or megabytes of results, take longer than the deadlock detector allows.
+    orders.addAll(WorkflowUnsafe.deadlockDetectorOff(() -> interpreter.handle(event, now)));
   }
 
   /** Once the history is long and nothing is under way, the run goes on in a new execution. */
@@ -313,7 +314,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
 
   private void show(Started.Fine fine, ShownState state) {
     lines.keep(fine.interpreter());
-    RunExcerpt excerpt = fine.interpreter().excerpt();
+    RunExcerpt excerpt = WorkflowUnsafe.deadlockDetectorOff(fine.interpreter()::excerpt);
     journal.shown(excerpt.view());
     state.show(excerpt.view(), fine.interpreter().memory());
     // A run that has continued as new may have inherited a line, which it has to keep true.

@@ -15,6 +15,7 @@ import io.temporal.common.converter.DataConverterException;
 import io.temporal.common.converter.EncodedValues;
 import io.temporal.workflow.Workflow;
 import io.temporal.workflow.WorkflowInfo;
+import io.temporal.workflow.unsafe.WorkflowUnsafe;
 import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -72,7 +73,7 @@ sealed interface Started {
               input.start(),
               reference,
               Lineages.of(input, Lineages.RunIds.of(info)),
-              input.memory(),
+              WorkflowUnsafe.deadlockDetectorOff(input::memory),
               Instant.ofEpochMilli(Workflow.currentTimeMillis()));
       SortedMap<String, String> messages =
           input.carried().map(Carried::messages).orElseGet(TreeMap::new);

@@ -12,6 +12,7 @@ import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.protocol.SizeLimits;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import java.time.Instant;
 import java.util.List;
@@ -28,6 +29,7 @@ final class Rebuilt {
   private final PinnedRunbook runbook;
   private final Signed<StartRecord> start;
   private Interpreter machine;
+  SizeLimits limits = SizeLimits.STANDARD;
 
   Rebuilt(
       PinnedRunbook runbook,
@@ -82,7 +84,7 @@ final class Rebuilt {
     // One that rests is in its last moments: it knows that, and its memory does not.
     if (!machine.resting()) {
       RunMemory memory = Json.read(Json.write(machine.memory()), RunMemory.class);
-      machine = new Interpreter(runbook, start, World.RUN, LINEAGE, memory, now);
+      machine = new Interpreter(runbook, start, World.RUN, LINEAGE, memory, now, limits);
     }
     return machine.handle(event, now);
   }

@@ -34,6 +34,7 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.protocol.SizeLimits;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import java.time.Duration;
 import java.time.Instant;
@@ -169,6 +170,15 @@ final class World extends Seen<World> {
   }
 
   // Time and events.
+
+  World within(SizeLimits limits) {
+    machine.limits = limits;
+    return this;
+  }
+
+  long weight() {
+    return machine.now().weight();
+  }
 
   World go() {
     return after(new Event.Started(RuleChange.LATEST));

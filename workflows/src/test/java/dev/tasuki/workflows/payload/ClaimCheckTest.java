@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What of a value goes to Temporal, and what to the store. */
 final class ClaimCheckTest {
@@ -52,6 +54,8 @@ final class ClaimCheckTest {
     String justFits = "x".repeat(ClaimCheck.INLINE_BYTES - 2);
     assertThat(sent(data, justFits)).isEqualTo(sent(NONE, justFits));
     assertThat(store.puts).hasValue(0);
+    sent(data, justFits + "x");
+    assertThat(store.puts).hasValue(1);
   }
 
   @Test
@@ -96,30 +100,31 @@ final class ClaimCheckTest {
 
   @Test
   void withoutAStoreItTravelsWholeAsFarAsTemporalTakesIt() {
-    assertThat(read(NONE, sent(NONE, LARGE), String.class)).isEqualTo(LARGE);
+    String justFits = "x".repeat(ClaimCheck.WHOLE_BYTES - 2);
+
+    assertThat(read(NONE, sent(NONE, justFits), String.class)).isEqualTo(justFits);
     assertFailure(
         RunbookError.VALUE_TOO_LARGE,
-        () -> sent(NONE, "x".repeat(ClaimCheck.WHOLE_BYTES)),
-        "1048578 bytes",
+        () -> sent(NONE, justFits + "x"),
+        "1048577 bytes",
         "evidence: { folder:");
   }
 
   @Test
-  void noValueIsLargerThanAWorkflowTaskCanRead() {
-    assertFailure(
-        RunbookError.VALUE_TOO_LARGE,
-        () -> sent(data, "x".repeat(ClaimCheck.STORED_BYTES)),
-        "more than the 16777216");
+  void withAStoreNoValueIsRefusedForItsSize() {
+    String huge = "x".repeat(21_000_000);
+
+    assertThat(read(elsewhere(), sent(data, huge), String.class)).hasSameSizeAs(huge);
   }
 
-  @Test
-  void aViewIsNotStoredEachTimeThatSomebodyLooks() {
-    Payload marked = ClaimCheck.whole(sent(NONE, LARGE));
-    assertThat(
-            new ClaimCheck(Optional.of(store), 0, new PayloadEncryption(Optional.empty()))
-                .encode(List.of(marked)))
-        .containsExactly(sent(NONE, LARGE));
-    assertThat(store.puts).hasValue(0);
+  @ParameterizedTest
+  @CsvSource({"0, 0", "1, 1"})
+  void aViewIsStoredOnlyIfTemporalCannotTakeItWhole(int excess, int stored) {
+    Payload view = sent(TasukiData.json(), "x".repeat(ClaimCheck.WHOLE_BYTES - 2 + excess));
+    var codec = new ClaimCheck(Optional.of(store), 0, new PayloadEncryption(Optional.empty()));
+
+    assertThat(codec.decode(codec.encode(List.of(ClaimCheck.whole(view))))).containsExactly(view);
+    assertThat(store.puts).hasValue(stored);
   }
 
   @Test

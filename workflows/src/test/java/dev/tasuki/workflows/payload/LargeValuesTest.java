@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.as;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.OnFailure;
@@ -174,6 +175,24 @@ final class LargeValuesTest extends OnTestServer {
     assertThat(stub(ID).query(RunOperations.VIEW, RunView.class).results().outputs())
         .containsEntry("told", LARGE);
     assertThat(store.digests).containsExactlyElementsOf(before);
+  }
+
+  @Test
+  void aRunWhoseViewIsTooLargeForTemporalCanBeShownAndAborted() throws Exception {
+    String input = "x".repeat(ClaimCheck.WHOLE_BYTES);
+    handlers.failOnce("look", RunbookError.TARGET_DENIED);
+    WorkflowStub run =
+        start(
+            SampleRunbooks.of(
+                action("cordon", "cordon"), with(action("seen", "look"), "text", input)));
+
+    RunView held = await(run, view -> !view.open().held().isEmpty());
+    run.signal(RunOperations.CANCEL);
+
+    assertThat(held.open().held().getFirst().input().get("text")).isEqualTo(input);
+    assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.ABORTED);
+    assertThat(handlers.acted).containsExactly("cordon", "seen", "cordon/undo");
+    replays(ID, forgetful());
   }
 
   private void assertRepeatedTask() throws Exception {

@@ -186,7 +186,7 @@ public abstract class OnTestServer {
   }
 
   /** Each look at the run is a query: the server answers it when the run has got that far. */
-  static RunView await(WorkflowStub run, Predicate<RunView> condition) {
+  public static RunView await(WorkflowStub run, Predicate<RunView> condition) {
     while (true) {
       RunView view = run.query(RunOperations.VIEW, RunView.class);
       if (condition.test(view)) {

@@ -84,7 +84,7 @@ public final class ScriptedHandlers implements DynamicActivity {
   }
 
   /** The next call of this activity fails. */
-  void failOnce(String activity, RunbookError code) {
+  public void failOnce(String activity, RunbookError code) {
     failing.put(activity, ApplicationFailure.newNonRetryableFailure("it said so", code.id()));
   }
 

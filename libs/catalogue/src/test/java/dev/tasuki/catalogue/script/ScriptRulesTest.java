@@ -85,4 +85,14 @@ class ScriptRulesTest {
     assertThat(output.read(good).map(Json::write)).contains(json);
     assertThat(output.read(bad)).isEmpty();
   }
+
+  @Test
+  void aVariableMayHave64KiB() {
+    String largest = "é".repeat(32 << 10);
+
+    assertThat(ScriptRules.violations(Map.of("env", Map.of("A", largest)))).isEmpty();
+    assertThat(ScriptRules.violations(Map.of("env", Map.of("A", largest + "x"))))
+        .singleElement()
+        .satisfies(it -> assertThat(it.message().english()).contains("65536"));
+  }
 }

@@ -3,7 +3,9 @@ package dev.tasuki.values.json;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -27,7 +29,14 @@ import java.util.SortedMap;
 public class Json {
   private static final ObjectMapper MAPPER =
       missingAsEmpty(
-          JsonMapper.builder()
+          JsonMapper.builder(
+                  // A run can join texts into a longer one than Jackson reads by default.
+                  JsonFactory.builder()
+                      .streamReadConstraints(
+                          StreamReadConstraints.builder()
+                              .maxStringLength(Integer.MAX_VALUE)
+                              .build())
+                      .build())
               .addModule(new Jdk8Module())
               .addModule(new JavaTimeModule())
               .defaultPropertyInclusion(

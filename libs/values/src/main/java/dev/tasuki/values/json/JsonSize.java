@@ -18,8 +18,18 @@ public final class JsonSize extends OutputStream {
 
   /** Writes the value only as far as the limit, so that a huge one costs little. */
   public static boolean isAtMost(Object value, long bytes) {
+    return new JsonSize(bytes).takes(value);
+  }
+
+  public static long of(Object value) {
+    JsonSize size = new JsonSize(Long.MAX_VALUE);
+    var _ = size.takes(value);
+    return Long.MAX_VALUE - size.left;
+  }
+
+  private boolean takes(Object value) {
     try {
-      Json.mapper().writeValue(new JsonSize(bytes), value);
+      Json.mapper().writeValue(this, value);
       return true;
     } catch (ExceededException e) {
       return false;

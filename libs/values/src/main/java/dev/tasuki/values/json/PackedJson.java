@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
@@ -26,9 +27,33 @@ public final class PackedJson {
 
   private PackedJson() {}
 
+  /**
+   * What a value consists of before it is compressed.
+   *
+   * @param shared its distinct long texts
+   * @param rest the bytes of its JSON without them
+   */
+  public record Parts(List<String> shared, long rest) {}
+
+  public static Parts parts(Object value) {
+    Map<String, Integer> numbers = new LinkedHashMap<>();
+    long rest = body(value, numbers).length;
+    return new Parts(List.copyOf(numbers.keySet()), rest);
+  }
+
   /** Returns the list of the shared texts, a line break, and the value with their numbers. */
   public static byte[] json(Object value) {
     Map<String, Integer> numbers = new LinkedHashMap<>();
+    byte[] body = body(value, numbers);
+    try {
+      return Bytes.concat(
+          Json.mapper().writeValueAsBytes(numbers.keySet()), new byte[] {'\n'}, body);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static byte[] body(Object value, Map<String, Integer> numbers) {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     try (JsonGenerator sharing =
         new JsonGeneratorDelegate(Json.mapper().createGenerator(body), false) {
@@ -40,8 +65,7 @@ public final class PackedJson {
           }
         }) {
       Json.mapper().writeValue(sharing, value);
-      return Bytes.concat(
-          Json.mapper().writeValueAsBytes(numbers.keySet()), new byte[] {'\n'}, body.toByteArray());
+      return body.toByteArray();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -131,6 +131,7 @@ final class YamlReaderTest {
   @Test
   void bytesThatAreNoUtf8OrTooManyAreAProblem() {
     assertThat(SourceText.decode("f", new byte[] {(byte) 0xC3, 0x28}, problems)).isEmpty();
+    assertThat(SourceText.decode("f", new byte[1 << 20], problems)).isPresent();
     assertThat(SourceText.decode("f", new byte[(1 << 20) + 1], problems)).isEmpty();
     assertThat(codes()).containsExactly(RunbookError.FILE_UNREADABLE, RunbookError.FILE_UNREADABLE);
   }

@@ -45,6 +45,7 @@ final class ActionResults {
     }
     StepMemory step = run.step(node);
     step.result.answer(answer.kept() ? new TreeMap<>() : answer.output());
+    run.size.changed(node.path);
     step.tries.lacksResult(false);
     if (answer.changed()) {
       step.inputs.reach(answer.reached());
@@ -80,6 +81,9 @@ final class ActionResults {
       keep(node, step, answer);
     } catch (RunbookException e) {
       notKept(node, e.error(), e.text());
+      return;
+    }
+    if (run.size.holdIfResultTooLarge(node)) {
       return;
     }
     Optional<Until> until = node.action().until();

@@ -60,9 +60,14 @@ final class Actions {
     StepMemory step = run.step(node);
     run.begin(node);
     step.showRunning();
+    if (run.size.holdIfFull(node)) {
+      return;
+    }
     try {
       new AlteredInputs(run).checkAction(node);
-      step.inputs.bind(run.templates.inputs(node, node.action().with()));
+      step.inputs.bind(
+          run.size.checkedInputs(node, run.templates.inputs(node, node.action().with())));
+      run.size.changed(node.path);
       if (run.tree.approvable(node) && !node.aside() && !run.dryRun.on()) {
         if (run.tree.changes(node) && outOfTime(node)) {
           return;

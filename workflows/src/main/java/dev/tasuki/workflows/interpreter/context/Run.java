@@ -20,6 +20,7 @@ import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.runs.view.parts.RunProposal;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.protocol.SizeLimits;
 import dev.tasuki.workflows.interpreter.state.FormMemory;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.Hold;
@@ -62,6 +63,7 @@ public final class Run extends Outbox {
   public final ChangeList changes = new ChangeList(this);
   public final ChangeTurns turns;
   public final Receivers receivers;
+  public final RunSize size;
   public final DroppedItems dropped = new DroppedItems(this);
 
   /** The paths of steps that were held, some of which may have resumed. */
@@ -76,7 +78,8 @@ public final class Run extends Outbox {
       RunReference reference,
       Lineage lineage,
       RunMemory memory,
-      Instant now) {
+      Instant now,
+      SizeLimits limits) {
     super(memory, now);
     this.runbook = runbook;
     this.start = start;
@@ -94,6 +97,7 @@ public final class Run extends Outbox {
     this.clicks = new Clicks(this);
     this.turns = new ChangeTurns(this);
     this.receivers = new Receivers(this);
+    this.size = new RunSize(this, limits);
     mayBeHeld.addAll(memory.steps.keySet());
   }
 
@@ -112,6 +116,7 @@ public final class Run extends Outbox {
             .toList();
     for (String path : paths) {
       memory.steps.remove(path);
+      size.changed(path);
       tree.find(path).ifPresent(it -> it.memory = Optional.empty());
     }
   }
@@ -295,6 +300,7 @@ public final class Run extends Outbox {
   /** Ends a step with this state. Its {@code finally} runs first, unless the run is ending. */
   public void over(Node node, StepState state, Text detail) {
     StepMemory step = step(node);
+    size.changed(node.path);
     if (!node.aside() && memory.ending.isEmpty() && lastly(node).isPresent()) {
       step.leave(state, cut(detail, DETAIL_CHARACTERS));
       dropLateTimer(step);

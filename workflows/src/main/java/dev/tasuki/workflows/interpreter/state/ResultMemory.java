@@ -8,6 +8,7 @@ import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** What a step has produced, or what a dry run has produced in its place. */
 @JsonFields
@@ -38,6 +39,11 @@ public final class ResultMemory {
   /** Takes a value that {@link Kept} has encoded. */
   public void keep(Object written) {
     value = Optional.of(written);
+  }
+
+  /** The answer and the value, as they are stored. */
+  public List<Object> stored() {
+    return Stream.concat(output.stream(), value.stream()).toList();
   }
 
   public void forget() {

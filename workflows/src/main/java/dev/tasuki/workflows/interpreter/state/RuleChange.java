@@ -174,7 +174,9 @@ public enum RuleChange {
   /** A loop that changes things takes no equal items, unless it declares that they repeat. */
   EQUAL_ITEMS_ARE_REFUSED(11),
   /** An empty loop asks nobody, and a result names empty loops and the items that were left out. */
-  LOOPS_SAY_WHAT_THEY_COVER(11);
+  LOOPS_SAY_WHAT_THEY_COVER(11),
+  /** Before, a run kept every result and ended with any outputs, whatever they weighed. */
+  SIZE_IS_LIMITED(11);
 
   /** The change id under which a history records the rules of its run. */
   public static final String MARKER = "tasuki-semantics";

@@ -63,9 +63,14 @@ final class ChildSteps {
         run.over(node, StepState.DONE, Text.of("child.proposed", id));
         return;
       }
+      if (run.size.holdIfFull(node)) {
+        return;
+      }
       PinnedRunbook child = pinned(id, run.target(node));
       memory.inputs.bind(
-          run.scope.given(child.definition().parameters(), step.with(), run.scope.of(node)));
+          run.size.checkedInputs(
+              node,
+              run.scope.given(child.definition().parameters(), step.with(), run.scope.of(node))));
       start(node, step, memory, child);
     } catch (RunbookException e) {
       run.ends.fail(node, e);

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -336,6 +337,20 @@ final class HttpRequestHandlerTest {
       assertThatThrownBy(() -> send("GET", Map.of())).hasMessageContaining("ask for less");
       assertThat(send("PUT", Map.of())).isEqualTo(new Output(200, Map.of(), true));
     }
+  }
+
+  @Test
+  void aReadMayGet1MiBAndAChangeKeeps32KiB() {
+    IntFunction<String> ofBytes = bytes -> "{'a':'%s'}".formatted("x".repeat(bytes - 8));
+
+    answer(200, ofBytes.apply(1 << 20));
+    assertThat(Json.write(send("GET", Map.of()).body()).length()).isEqualTo(1 << 20);
+    answer(200, ofBytes.apply((1 << 20) + 1));
+    assertThatThrownBy(() -> send("GET", Map.of())).hasMessageContaining("ask for less");
+    answer(200, ofBytes.apply(32 << 10));
+    assertThat(Json.write(send("PUT", Map.of()).body())).hasSize(32 << 10);
+    answer(200, ofBytes.apply((32 << 10) + 1));
+    assertThat(send("PUT", Map.of())).isEqualTo(new Output(200, Map.of(), true));
   }
 
   @Test
