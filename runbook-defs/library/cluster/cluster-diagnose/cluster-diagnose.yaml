@@ -37,7 +37,7 @@ triggers:
       || alert.object.kind in ["cluster", "application", "certificate"] && alert.severity in ["high", "medium"])
     otherwise: true
     target: ${alert.object.cluster}
-    with: { node: "${alert.object.?node}" }
+    with: { node: '${alert.object.node.matches("^[-a-z0-9.:]{0,253}$") ? alert.object.node : ""}' }
 
 preflight:
   - id: probed                            # ends the run

@@ -38,12 +38,16 @@ triggers:
     otherwise: true
     target: '${size(alert.clusters) == 1 ? alert.clusters[0] : alert.object.cluster}'
     with:                                 # a rule without data says nothing of its service and users
-      summary: ${alert.title}
-      service: '${alert.meaning == "no-data" ? "monitoring" : alert.object.service}'
-      namespace: '${alert.meaning == "no-data" ? "" : alert.object.namespace}'
-      workload: '${alert.meaning == "no-data" ? "" : alert.object.workload}'
-      url: '${alert.meaning == "no-data" ? "" : alert.object.url}'
-      impact: '${alert.meaning == "no-data" ? "unknown" : alert.annotations.?tasuki_impact.or(alert.labels.?tasuki_impact).value().lowerAscii()}'
+      summary: ${alert.title}             # a value that does not fit is left out, so that responders are still paged
+      service: '${alert.meaning == "no-data" ? "monitoring" : size(alert.object.service) <= 100 ? alert.object.service : ""}'
+      namespace: '${alert.meaning == "no-data" || !alert.object.namespace.matches("^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$") ? "" : alert.object.namespace}'
+      workload: >-
+        ${alert.meaning == "no-data" || size(alert.object.workload) > 300
+        || !alert.object.workload.matches("^(Deployment|StatefulSet|DaemonSet|Pod|Job|CronJob|Service|Ingress)/[-a-z0-9.]+$") ? "" : alert.object.workload}
+      url: '${alert.meaning == "no-data" || size(alert.object.url) > 500 ? "" : alert.object.url}'
+      impact: >-
+        ${cel.bind(said, alert.annotations.?tasuki_impact.or(alert.labels.?tasuki_impact).orValue("").lowerAscii(),
+        alert.meaning != "no-data" && said in ["none", "some", "most"] ? said : "unknown")}
       security: ${alert.meaning == "threat"}
       alertName: '${alert.name != "" ? alert.name : alert.source}'
       alertSeverity: '${alert.meaning == "no-data" ? "high" : alert.severity}'

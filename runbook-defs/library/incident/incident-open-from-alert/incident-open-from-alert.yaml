@@ -24,11 +24,13 @@ triggers:
     when: alert.severity == "critical" && alert.meaning != "advisory" && size(alert.clusters) != 1
     otherwise: true
     with:                                 # a rule without data says nothing of its service and users
-      summary: ${alert.title}
+      summary: ${alert.title}             # a value that does not fit is left out, so that responders are still paged
       alertName: ${listed(alert.name, alert.source)}
-      service: '${alert.meaning == "no-data" ? "monitoring" : alert.object.service}'
-      location: ${[alert.account, alert.region, alert.cluster, alert.object.?resource.orValue("")].filter(p, p != "").join(" ")}
-      impact: '${alert.meaning == "no-data" ? "unknown" : alert.annotations.?tasuki_impact.or(alert.labels.?tasuki_impact).value().lowerAscii()}'
+      service: '${alert.meaning == "no-data" ? "monitoring" : size(alert.object.service) <= 100 ? alert.object.service : ""}'
+      location: ${[alert.account, alert.region, alert.cluster, alert.object.?resource.orValue("")].filter(p, size(p) > 0 && size(p) <= 120).join(" ")}
+      impact: >-
+        ${cel.bind(said, alert.annotations.?tasuki_impact.or(alert.labels.?tasuki_impact).orValue("").lowerAscii(),
+        alert.meaning != "no-data" && said in ["none", "some", "most"] ? said : "unknown")}
       atLeast: '${alert.meaning == "no-data" ? "SEV3" : "SEV2"}'
       security: ${alert.meaning == "threat"}
       detected: ${alert.startsAt}

@@ -82,6 +82,7 @@ public final class Tasuki implements Runnable {
     line.setErr(terminal.err());
     line.setColorScheme(CommandLine.Help.defaultColorScheme(terminal.color() ? Ansi.ON : Ansi.OFF));
     line.setUsageHelpAutoWidth(true);
+    takeQuotesAsData(line);
     if (terminal.language().equals(Locale.JAPANESE)) {
       line.setResourceBundle(ResourceBundle.getBundle(HELP, Locale.JAPANESE));
     }
@@ -94,6 +95,14 @@ public final class Tasuki implements Runnable {
       return ExitCode.WRONG_USAGE.number();
     }
     return line.execute(arguments);
+  }
+
+  /**
+   * Otherwise picocli looks for pairs of quotes in {@code NAME=VALUE}, and warns of a single one.
+   */
+  @SuppressWarnings("deprecation") // It has no successor.
+  private static void takeQuotesAsData(CommandLine line) {
+    line.setSplitQuotedStrings(true);
   }
 
   /** Loads only the named command, if there is one: loading all takes longer than most run. */

@@ -194,7 +194,7 @@ final class AlertByAlertIT {
   }
 
   @Test
-  void anOptionalValueThatIsWrongLeavesTheDefaultAndTheRunSaysSo() {
+  void anOptionalValueThatIsWrongStartsNoRunWithTheDefault() {
     int node = 0;
     for (String wrong :
         List.of("300", "5 min", "", "90d", "soon", "１０ｍ", "10m\u00A0", "10m,20m", "\"10m\"")) {
@@ -204,13 +204,11 @@ final class AlertByAlertIT {
               one(
                   labels("cluster", "prod-a", "node", "patient-" + node),
                   Map.of("tasuki_patience", wrong, "tasuki_steady", "7s")));
-      assertThat(all(answer, "runs", "state")).as(wrong).containsExactly("started");
-      assertThat(answer.path("runs").path(0).path("ignored").path(0).asText())
+      assertThat(all(answer, "runs", "id"))
+          .as(wrong)
+          .noneMatch(id -> id.startsWith("node-replace:"));
+      assertThat(answer.at("/notStarted/0/message").asText())
           .contains("patience", "\"" + wrong.replace("\u00A0", "\\u00A0") + "\"");
-      JsonNode run = view(answer);
-      assertThat(run.path("parameters").path("patience").asText()).isEqualTo("PT5M");
-      assertThat(run.path("parameters").path("steady").asText()).isEqualTo("PT7S");
-      assertThat(run.path("reason").asText()).contains("the default counts", "patience");
     }
   }
 

@@ -11,11 +11,10 @@ import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.TriggerStart;
 import dev.tasuki.runbook.library.BundleOrigin;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.trigger.TriggerMatcher;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.SourceState;
 import dev.tasuki.starter.library.StartableRunbook;
-import dev.tasuki.starter.library.StartableRunbook.TriggerMatch;
-import dev.tasuki.starter.library.StartableRunbook.Triggered;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -115,11 +114,12 @@ final class NodeReplace implements Runbooks, StartableRunbook {
   }
 
   @Override
-  public Triggered match(String source, SortedMap<String, Object> alert, boolean otherwise) {
+  public TriggerMatcher.Found match(
+      String source, SortedMap<String, Object> alert, boolean otherwise) {
     if (!(alert.get("labels") instanceof Map<?, ?> labels)
         || !source.equals("alertmanager")
         || !ALERTS.contains(String.valueOf(labels.get("alertname")))) {
-      return new Triggered(List.of(), List.of());
+      return new TriggerMatcher.Found(List.of(), List.of());
     }
     SortedMap<String, Object> parameters = new TreeMap<>();
     parameters.put("node", String.valueOf(labels.get("node")));
@@ -127,8 +127,10 @@ final class NodeReplace implements Runbooks, StartableRunbook {
         String.valueOf(labels.get("node")).startsWith("proposed")
             ? TriggerStart.PROPOSE
             : TriggerStart.EXECUTE;
-    return new Triggered(
-        List.of(new TriggerMatch(String.valueOf(labels.get("cluster")), parameters, start)),
+    return new TriggerMatcher.Found(
+        List.of(
+            new TriggerMatcher.Match(
+                String.valueOf(labels.get("cluster")), parameters, start, new TreeMap<>())),
         List.of());
   }
 }

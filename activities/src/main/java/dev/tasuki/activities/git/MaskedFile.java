@@ -9,7 +9,6 @@ import dev.tasuki.values.yaml.edit.SourceNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -120,10 +119,7 @@ public final class MaskedFile {
   /** A value as a runbook may read it, with the mark in place of each hidden scalar. */
   @Nullable Object value(SourceNode node) {
     if (node.data().isArray()) {
-      return node.children().stream()
-          .map(item -> value(item.node()))
-          .filter(Objects::nonNull)
-          .toList();
+      return node.children().stream().map(item -> value(item.node())).toList();
     }
     if (node.data().isObject()) {
       Map<String, @Nullable Object> map = new TreeMap<>();
@@ -134,7 +130,7 @@ public final class MaskedFile {
                 : Masks.over(entry.key());
         map.put(OutsideText.line(key, 400), value(entry.node()));
       }
-      map.values().removeIf(Objects::isNull);
+
       return map;
     }
     // A switch or a count gives nothing away, unless its name suggests a credential.

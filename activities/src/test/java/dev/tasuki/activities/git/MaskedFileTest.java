@@ -3,11 +3,13 @@ package dev.tasuki.activities.git;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.answer.FieldPlace;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.yaml.edit.SourceParser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,20 @@ final class MaskedFileTest {
   private static List<String> lines(String text) {
     MaskedFile file = new MaskedFile(text, FieldPlace.ROOT);
     return IntStream.range(0, (int) text.lines().count()).mapToObj(file::line).toList();
+  }
+
+  @Test
+  void aValueKeepsItsNullsAndDigits() {
+    String json =
+        "{\"amount\":12345678901234567.89,\"count\":12345678901234567890,\"limits\":[1,null],\"owner\":null}";
+    String text =
+        "amount: 12345678901234567.89\ncount: 12345678901234567890\nlimits: [1, null]\nowner: ~\n";
+
+    Object value =
+        new MaskedFile(text, FieldPlace.ROOT)
+            .value(SourceParser.documents(text).orElseThrow().getFirst());
+
+    assertThat(Json.write(Objects.requireNonNull(value))).isEqualTo(json);
   }
 
   @ParameterizedTest

@@ -2,8 +2,11 @@ package dev.tasuki.runbook.expression;
 
 import static dev.tasuki.values.altered.Alterations.NONE;
 
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.values.altered.Approximations;
+import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Map;
 
@@ -14,8 +17,15 @@ import java.util.Map;
  * @param altered the alterations of the variables, by their names
  * @param ahead whether the expression is traced before its step runs. A choice among items that
  *     cannot be made yet then counts as real; otherwise it counts as any of the items
+ * @param approximate whether the variables can have something that {@link Approximations} observes
  */
-public record AlterationTracer(Bindings bindings, Alterations altered, boolean ahead) {
+public record AlterationTracer(
+    Bindings bindings, Alterations altered, boolean ahead, boolean approximate) {
+  /** Whether a definition may call {@code json}, which can find anything in a text. */
+  public static boolean parsesJson(Object definition) {
+    return Json.write(definition).contains("json(");
+  }
+
   /** Traces an {@link Expression}, or a JSON tree of expressions and templates. */
   public Alterations of(Object tree) {
     return switch (tree) {
@@ -28,9 +38,22 @@ public record AlterationTracer(Bindings bindings, Alterations altered, boolean a
   }
 
   private Alterations ofCode(String text) {
-    return TraceScope.readBy(References.of(text), altered).none()
-        ? NONE
-        : TraceScope.trace(text, this);
+    Alterations read =
+        TraceScope.readBy(References.of(text), altered).none()
+            ? NONE
+            : TraceScope.trace(text, this);
+    return approximate ? read.and(ofApproximation(text)) : read;
+  }
+
+  private Alterations ofApproximation(String text) {
+    try {
+      return Approximations.in(() -> Expressions.evaluate(new Expression(text), bindings))
+          .map(kind -> Alterations.ofField(text.strip(), kind))
+          .orElse(NONE);
+    } catch (RunbookException e) {
+      // It needs a step that has not run, or it fails. Its step reports that when it runs.
+      return NONE;
+    }
   }
 
   private Alterations ofTemplate(TemplateText template) {

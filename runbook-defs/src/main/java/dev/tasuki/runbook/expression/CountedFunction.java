@@ -5,7 +5,6 @@ import dev.cel.common.CelOverloadDecl;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.runtime.CelFunctionBinding;
-import dev.tasuki.values.type.Values;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -61,7 +60,7 @@ final class CountedFunction {
   }
 
   private static String counted(Object count, Object one, Object several) {
-    String number = Values.text(count).orElseThrow();
+    String number = OlderValues.text(count).orElseThrow();
     return number + " " + (number.equals("1") ? one : several);
   }
 }

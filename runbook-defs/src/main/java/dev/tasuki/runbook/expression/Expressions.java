@@ -27,6 +27,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +46,8 @@ public final class Expressions {
           "vars");
 
   private static final Text ABSENT = Text.of("cel.operand-absent");
+  private static final Pattern MISSING_KEY =
+      Pattern.compile("key '(.*?)' is not present", Pattern.DOTALL);
   private static final int MOST_PROGRAMS = 5_000;
   private static final ProgramPlanner PLANNER =
       ShallowConverter.plannerOf(CelEnvironment.runtime());
@@ -94,6 +98,26 @@ public final class Expressions {
   public static boolean lacksKey(RunbookException failure) {
     return failure.getCause() instanceof CelEvaluationException cel
         && cel.getErrorCode() == CelErrorCode.ATTRIBUTE_NOT_FOUND;
+  }
+
+  /**
+   * Whether a template failed only since something is absent: an optional, or a key that it names.
+   * A key that it computes, as in {@code {"a": 1}[alert.labels.kind]}, is a value that does not
+   * fit.
+   */
+  public static boolean lacksValue(RunbookException failure, String template) {
+    // CEL loses the error's code in a condition, and keeps only its message.
+    String cause = String.valueOf(failure.getCause());
+    Matcher named = MISSING_KEY.matcher(cause);
+    boolean isNamed = named.find();
+    if (!isNamed && !lacksKey(failure)) {
+      return absent(failure) || cause.contains("failed with arg(s) 'Optional.empty'");
+    }
+    String key =
+        isNamed
+            ? named.group(1)
+            : cause.replaceFirst("(?s).*?evaluation error[^ ]*( at \\S+)? ", "");
+    return Pattern.compile("[.?\"']" + Pattern.quote(key) + "(?![\\w-])").matcher(template).find();
   }
 
   /** The value of a template: typed if it is one single {@code ${…}}, else text. */
@@ -201,7 +225,7 @@ public final class Expressions {
         case TemplateText.Code code -> {
           Object value = needed(new Expression(code.text()), bindings);
           text.append(
-              Values.text(value)
+              OlderValues.under(bindings, () -> OlderValues.text(value))
                   .map(writer)
                   .orElseThrow(() ->
                       invalid(
@@ -220,7 +244,9 @@ public final class Expressions {
   static Object evaluate(String text, Optional<CelExpr> part, Bindings bindings) {
     Program program = program(text, part, bindings);
     try {
-      return Values.fromCel(program.eval(bindings.variables()))
+      return OlderValues.under(
+              bindings,
+              () -> Values.fromCel(program.eval(bindings.variables())).map(OlderValues::ifOlder))
           .orElseThrow(() -> invalid(text, Text.of("expression.unknown-type"), null));
     } catch (CelEvaluationException e) {
       throw invalid(text, absent(e) ? ABSENT : CelComplaints.atRunTime(e), e);
@@ -269,7 +295,7 @@ public final class Expressions {
     return switch (value) {
       case String text -> Text.of("value.kind.text");
       case Long whole -> Text.of("expected.whole");
-      case Double real -> Text.of("expected.number");
+      case Number real -> Text.of("expected.number");
       case Boolean bool -> Text.of("expected.bool");
       case Optional<?> optional -> Text.of("value.kind.optional");
       case List<?> list -> Text.of("yaml.kind.list");

@@ -42,7 +42,8 @@ public final class FunctionNames {
           "translated",
           "type",
           "unlessBrief",
-          "uuid");
+          "uuid",
+          "withoutNulls");
   private static final List<String> MEMBER =
       List.of(
           "all",

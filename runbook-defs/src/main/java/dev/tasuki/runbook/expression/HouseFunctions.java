@@ -160,7 +160,7 @@ final class HouseFunctions {
         : String.join(", ", items.stream().map(String::valueOf).toList());
   }
 
-  /** Parses JSON. As elsewhere, {@code null} fields are dropped. */
+  /** Parses JSON. As elsewhere, nulls are kept, and expressions do not see them. */
   private static Object json(String text) {
     Object read;
     try {
@@ -168,15 +168,17 @@ final class HouseFunctions {
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("the text is no JSON", e);
     }
-    return Values.fromCel(read)
-        .orElseThrow(() -> new IllegalArgumentException("the text is null, or a list with null"));
+    return Optional.ofNullable(read)
+        .flatMap(Values::fromCel)
+        .map(OlderValues::ifOlder)
+        .orElseThrow(() -> new IllegalArgumentException("the text is null"));
   }
 
   /** Keys are sorted, so that the same value always gives the same text. */
   private static Object toJson(Object value) {
     return Values.fromCel(value)
         .filter(known -> !(known instanceof Optional))
-        .map(known -> Json.write(Values.toJson(known)))
+        .map(known -> Json.write(Values.toJson(OlderValues.ifOlder(known))))
         .orElseThrow(() ->
             new IllegalArgumentException("toJson got null or an optional; unwrap it with orValue"));
   }

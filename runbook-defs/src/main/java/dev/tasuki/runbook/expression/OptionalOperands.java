@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
 
 /**
  * Opens optionals where their value is needed. CEL's type checker loses sight of an optional in a
- * map or list of mixed types, so that such an expression compiles and would fail in the run.
+ * map or list of mixed types, so that such an expression compiles and would fail in the run. The
+ * same calls hand large numbers to {@link LargeOperands}.
  */
 final class OptionalOperands {
   // No expression can name these functions.
@@ -26,7 +27,11 @@ final class OptionalOperands {
   private static final String ITEMS = "@items";
   private static final String COMPARED = "@compared";
   private static final String AMONG = "@among";
-  private static final List<String> FUNCTIONS = List.of(VALUE, ITEMS, COMPARED, AMONG);
+  private static final String WHOLE = "@whole";
+  private static final String ROUNDED = "@rounded";
+  private static final String WRITTEN = "@written";
+  private static final List<String> FUNCTIONS =
+      List.of(VALUE, ITEMS, COMPARED, AMONG, WHOLE, ROUNDED, WRITTEN);
 
   private static final Pattern OPERATOR = Pattern.compile("_?[-+*/%<>=!&|]+_");
   private static final Set<String> READ_ITEMS = Set.of("join", "sort", "sum", "max", "min");
@@ -66,11 +71,23 @@ final class OptionalOperands {
 
   static List<CelFunctionBinding> bindings() {
     return List.of(
-        CelFunctionBinding.from(VALUE, Object.class, OptionalOperands::value),
-        CelFunctionBinding.from(ITEMS, Object.class, list -> items(list, OptionalOperands::value)),
+        CelFunctionBinding.from(VALUE, Object.class, OptionalOperands::computed),
         CelFunctionBinding.from(
-            AMONG, Object.class, list -> items(list, OptionalOperands::ifPresent)),
-        CelFunctionBinding.from(COMPARED, Object.class, OptionalOperands::ifPresent));
+            ITEMS, Object.class, list -> items(list, OptionalOperands::computed)),
+        CelFunctionBinding.from(
+            AMONG, Object.class, list -> items(list, OptionalOperands::compared)),
+        CelFunctionBinding.from(COMPARED, Object.class, OptionalOperands::compared),
+        CelFunctionBinding.from(WHOLE, Object.class, OptionalOperands::value),
+        CelFunctionBinding.from(ROUNDED, Object.class, it -> LargeOperands.rounded(value(it))),
+        CelFunctionBinding.from(WRITTEN, Object.class, it -> LargeOperands.written(value(it))));
+  }
+
+  private static Object computed(Object operand) {
+    return LargeOperands.computed(value(operand));
+  }
+
+  private static Object compared(Object operand) {
+    return LargeOperands.compared(ifPresent(operand));
   }
 
   /** What is in an optional; an empty one and any other value as it is. */
@@ -130,7 +147,13 @@ final class OptionalOperands {
       case "_?_:_" -> open(call, 0, VALUE);
       case "_[_]", "_[?_]" -> open(call, 1, VALUE);
       default -> {
-        String function = READ_ITEMS.contains(call.function()) ? ITEMS : VALUE;
+        String function =
+            switch (call.function()) {
+              case "toJson", "fill", "counted" -> WHOLE;
+              case "string" -> WRITTEN;
+              case "_<_", "_<=_", "_>_", "_>=_", "double" -> ROUNDED;
+              default -> READ_ITEMS.contains(call.function()) ? ITEMS : VALUE;
+            };
         // In strings.quote(…) the first word is no value.
         call.target()
             .filter(_ -> !call.function().equals("quote"))
@@ -154,7 +177,8 @@ final class OptionalOperands {
           // What a macro gathers has such a name.
           case IDENT -> !operand.ident().name().startsWith("@");
           case CALL ->
-              !(function.equals(VALUE) && OPERATOR.matcher(operand.call().function()).matches());
+              !((function.equals(VALUE) || function.equals(ROUNDED))
+                  && OPERATOR.matcher(operand.call().function()).matches());
           case SELECT, COMPREHENSION -> true;
         };
     return mayBeOptional

@@ -4,8 +4,11 @@ import dev.cel.common.CelFunctionDecl;
 import dev.cel.common.CelOverloadDecl;
 import dev.cel.common.types.ListType;
 import dev.cel.common.types.SimpleType;
+import dev.cel.common.types.TypeParamType;
 import dev.cel.runtime.CelFunctionBinding;
 import dev.tasuki.values.type.CompletedRecord;
+import dev.tasuki.values.type.ListWithNulls;
+import dev.tasuki.values.type.Values;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,15 +19,19 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** The functions that turn a record of an answer into a parameter. */
 final class RecordFunctions {
   private static final String COMPACT = "compact_dyn_list";
   private static final String MERGE = "merge_dyn_dyn";
 
+  private static final String WITHOUT_NULLS = "withoutNulls_dyn";
+
   private RecordFunctions() {}
 
   static List<CelFunctionDecl> declarations() {
+    TypeParamType any = TypeParamType.create("A");
     return List.of(
         CelFunctionDecl.newFunctionDeclaration(
             "compact",
@@ -33,7 +40,9 @@ final class RecordFunctions {
         CelFunctionDecl.newFunctionDeclaration(
             "merge",
             CelOverloadDecl.newGlobalOverload(
-                MERGE, SimpleType.DYN, SimpleType.DYN, SimpleType.DYN)));
+                MERGE, SimpleType.DYN, SimpleType.DYN, SimpleType.DYN)),
+        CelFunctionDecl.newFunctionDeclaration(
+            "withoutNulls", CelOverloadDecl.newGlobalOverload(WITHOUT_NULLS, any, any)));
   }
 
   static Collection<CelFunctionBinding> bindings() {
@@ -45,6 +54,10 @@ final class RecordFunctions {
     all.addAll(
         CelFunctionBinding.fromOverloads(
             "merge", CelFunctionBinding.from(MERGE, Map.class, Map.class, RecordFunctions::merge)));
+    all.addAll(
+        CelFunctionBinding.fromOverloads(
+            "withoutNulls",
+            CelFunctionBinding.from(WITHOUT_NULLS, Object.class, Values::withoutNulls)));
     return all;
   }
 
@@ -61,12 +74,14 @@ final class RecordFunctions {
       return CompletedRecord.of(kept, CompletedRecord.absentIn(fields));
     }
     return value instanceof List<?> items
-        ? items.stream().map(item -> compact(item, names)).toList()
+        ? ListWithNulls.of(ListWithNulls.each(items, item -> compact(item, names)))
         : value;
   }
 
   private static boolean isEmpty(Object value) {
-    return List.of("", List.of(), Map.of(), Instant.EPOCH).contains(value);
+    return value instanceof List<?> items
+        ? ListWithNulls.all(items).isEmpty()
+        : List.of("", Map.of(), Instant.EPOCH).contains(value);
   }
 
   /**
@@ -74,15 +89,22 @@ final class RecordFunctions {
    * records are merged, lists are replaced, and an empty optional removes a field.
    */
   private static Object merge(Map<?, ?> record, Map<?, ?> changes) {
-    SortedMap<String, Object> fields = new TreeMap<>();
-    record.forEach((name, field) -> fields.put(name.toString(), field));
+    SortedMap<String, @Nullable Object> fields = CompletedRecord.each(record, field -> field);
     Set<String> absent = new TreeSet<>(CompletedRecord.absentIn(record));
-    for (Map.Entry<?, ?> change : changes.entrySet()) {
-      String name = change.getKey().toString();
+    for (Map.Entry<String, @Nullable Object> change :
+        CompletedRecord.each(changes, field -> field).entrySet()) {
+      String name = change.getKey();
       if (CompletedRecord.absentIn(changes).contains(name)) {
         continue;
       }
       absent.remove(name);
+      if (change.getValue() == null) {
+        // Older runs have never seen this null.
+        if (!OlderValues.apply()) {
+          fields.put(name, null);
+        }
+        continue;
+      }
       Object value =
           change.getValue() instanceof Optional<?> optional
               ? optional.orElse(null)

@@ -138,7 +138,7 @@ final class TraceScope {
     value.ifPresent(known -> variables.put(name, known));
     return new TraceScope(
         shared,
-        new Bindings(variables, bindings.opensOptionals(), bindings.trimsText()),
+        new Bindings(variables, bindings.opensOptionals(), bindings.trimsText(), bindings.exact()),
         altered.with(name, ofValue));
   }
 }

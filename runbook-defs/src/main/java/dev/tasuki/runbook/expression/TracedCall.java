@@ -38,7 +38,7 @@ final class TracedCall {
       case "@in" -> membership();
       case "size" -> argument(0).shape().derived();
       case "hasValue" -> argument(0).shape().ofPresentItems();
-      case "dyn", "value", "of", "ofNonZeroValue" -> scope.of(arguments.getLast());
+      case "dyn", "value", "of", "ofNonZeroValue", "withoutNulls" -> scope.of(arguments.getLast());
       case "or", "orValue" ->
           scope.value(arguments.getFirst()).isPresent()
               ? argument(0)

@@ -70,7 +70,7 @@ final class WordFunctions {
       throw new IllegalArgumentException("fill has no value for {" + place + "}");
     }
     return Values.fromCel(given[index])
-        .flatMap(Values::text)
+        .flatMap(OlderValues::text)
         .orElseThrow(() ->
             new IllegalArgumentException(
                 "the value for {" + place + "} is no text; join a list: .join(\", \")"));

@@ -5,10 +5,14 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.CompletedRecord;
+import dev.tasuki.values.type.ListWithNulls;
 import dev.tasuki.values.type.ValueType;
+import dev.tasuki.values.type.Values;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -63,7 +67,9 @@ public final class GivenInputs {
   public static Object typed(Object value, ValueType type) {
     return switch (type) {
       case ValueType.Text _ when value instanceof Number || value instanceof Boolean ->
-          value.toString();
+          value instanceof Number && value.toString().contains("E")
+              ? Values.text(value).orElseThrow()
+              : value.toString();
       case ValueType.Int _ when value instanceof Double real && real == (double) real.longValue() ->
           real.longValue();
       case ValueType.Bool _
@@ -74,17 +80,16 @@ public final class GivenInputs {
           TypedText.read(type, text.strip());
       case ValueType.Maybe maybe -> typed(value, maybe.of());
       case ValueType.Listing list when value instanceof List<?> items ->
-          items.stream().map(item -> typed(item, list.of())).toList();
-      case ValueType.Mapping map when value instanceof Map<?, ?> entries -> {
-        SortedMap<String, Object> values = new TreeMap<>();
-        entries.forEach((name, item) -> values.put(name.toString(), typed(item, map.of())));
-        yield values;
-      }
+          ListWithNulls.each(items, item -> typed(item, list.of()));
+      case ValueType.Mapping map when value instanceof Map<?, ?> entries ->
+          CompletedRecord.each(entries, item -> typed(item, map.of()));
       case ValueType.Structure structure when value instanceof Map<?, ?> fields -> {
         SortedMap<String, Object> values = new TreeMap<>();
         fields.forEach((name, item) ->
             values.put(
                 name.toString(), typed(item, FilledAnswer.fieldType(structure, name.toString()))));
+        // A record's field that is null is not given.
+        values.values().removeIf(Objects::isNull);
         yield values;
       }
       default -> value;

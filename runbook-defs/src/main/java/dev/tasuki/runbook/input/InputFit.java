@@ -3,16 +3,19 @@ package dev.tasuki.runbook.input;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.value.InputLimits;
 import dev.tasuki.catalogue.value.InputLimits.LimitKind;
+import dev.tasuki.values.json.ExactNumbers;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.MomentText;
 import dev.tasuki.values.type.ValueType;
+import dev.tasuki.values.type.Values;
 import dev.tasuki.values.type.VisibleText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Validates a JSON value against an input's type and bounds. */
 final class InputFit {
@@ -30,13 +33,22 @@ final class InputFit {
     return List.copyOf(complaints);
   }
 
-  private void fits(Object value, ValueType type) {
+  private void fits(@Nullable Object value, ValueType type) {
+    if (value == null) {
+      if (!type.takesNull()) {
+        complaints.add(Text.of("input.given-null", input.name()));
+      }
+      return;
+    }
     switch (type) {
       case ValueType.Text _ when value instanceof String -> limits(type, value);
       case ValueType.Secret _ when value instanceof String text && text.startsWith("secret:") ->
           limits(type, value);
       case ValueType.Int _ when value instanceof Long || value instanceof Integer ->
           limits(type, value);
+      case ValueType.Real _
+          when value instanceof Number number && ExactNumbers.isLarge(Values.real(number)) ->
+          complaints.add(Text.of("input.given-digits", input.name(), shown(value)));
       case ValueType.Real _ when value instanceof Number -> limits(type, value);
       case ValueType.Bool _ when value instanceof Boolean -> {}
       case ValueType.Span _

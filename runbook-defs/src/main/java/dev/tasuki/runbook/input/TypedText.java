@@ -4,11 +4,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
+import dev.tasuki.values.json.ExactNumbers;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.ListText;
 import dev.tasuki.values.type.MomentText;
 import dev.tasuki.values.type.ValueType;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,7 +35,9 @@ final class TypedText {
       case ValueType.Moment _ -> MomentText.iso(text);
       case ValueType.Int _ -> text.matches("[+-]?\\d{1,18}") ? (Object) Long.valueOf(text) : text;
       case ValueType.Real _ ->
-          text.matches("[+-]?\\d{1,18}(\\.\\d{1,18})?") ? (Object) Double.valueOf(text) : text;
+          text.matches("[+-]?\\d{1,18}(\\.\\d{1,18})?")
+              ? (Object) ExactNumbers.real(new BigDecimal(text))
+              : text;
       case ValueType.Bool _ ->
           text.equals("true") || text.equals("false") ? (Object) Boolean.valueOf(text) : text;
       case ValueType.Span _ -> DurationText.parse(text).<Object>map(Object::toString).orElse(text);

@@ -3,6 +3,7 @@ package dev.tasuki.runbook.parameter;
 import com.google.re2j.PatternSyntaxException;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
+import dev.tasuki.values.json.ExactNumbers;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
@@ -11,8 +12,10 @@ import dev.tasuki.values.type.ListText;
 import dev.tasuki.values.type.MomentText;
 import dev.tasuki.values.type.SizeUnit;
 import dev.tasuki.values.type.ValueType;
+import dev.tasuki.values.type.Values;
 import dev.tasuki.values.type.WholeMatch;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What a given value means for a parameter: a JSON value of its type, or a complaint. */
 public sealed interface ParameterReading {
@@ -104,7 +108,10 @@ public sealed interface ParameterReading {
   }
 
   /** A scalar of that type, without bounds of its own. */
-  static ParameterReading scalar(ParameterType type, Object given) {
+  static ParameterReading scalar(ParameterType type, @Nullable Object given) {
+    if (given == null) {
+      return new Bad(Text.of("expected.not-null"));
+    }
     return switch (type) {
       case STRING, TEXT -> text(given, "", Text.of("yaml.kind.text"));
       case QUANTITY -> text(given, pattern(type), Text.of("expected.quantity"));
@@ -162,6 +169,7 @@ public sealed interface ParameterReading {
           case Long value -> Optional.of(value.toString());
           case Integer value -> Optional.of(value.toString());
           case Double value -> Optional.of(value.toString());
+          case Number value -> Values.text(value);
           case Boolean value -> Optional.of(value.toString());
           default -> Optional.empty();
         };
@@ -183,15 +191,14 @@ public sealed interface ParameterReading {
   private static ParameterReading number(Object given) {
     return switch (given) {
       case Double value when Double.isFinite(value) -> new Good(value);
-      case Long _, Integer _ -> exactly(given.toString());
+      case Long _, Integer _, BigInteger _, BigDecimal _ -> exactly(given.toString());
       case String text when text.matches("[+-]?\\d{1,19}(\\.\\d{1,18})?") -> exactly(text);
       default -> new Bad(Text.of("expected.number"));
     };
   }
 
   private static ParameterReading exactly(String digits) {
-    double value = Double.parseDouble(digits);
-    return BigDecimal.valueOf(value).compareTo(new BigDecimal(digits)) == 0
+    return ExactNumbers.real(new BigDecimal(digits)) instanceof Double value
         ? new Good(value)
         : new Bad(Text.of("expected.number.exact"));
   }
@@ -280,9 +287,7 @@ public sealed interface ParameterReading {
     static BigDecimal ofBound(ParameterType type, Object bound) {
       return switch (bound) {
         case String text when type == ParameterType.DURATION -> seconds(Duration.parse(text));
-        case Long value -> BigDecimal.valueOf(value);
-        case Integer value -> BigDecimal.valueOf(value);
-        case Double value -> BigDecimal.valueOf(value);
+        case Number value -> new BigDecimal(value.toString());
         default -> BigDecimal.ZERO;
       };
     }

@@ -142,6 +142,14 @@ public final class ParameterValues {
     for (Parameter parameter : parameters) {
       known.add(parameter.name());
       Optional<Object> value = Optional.ofNullable(given.get(parameter.name()));
+      if (value.isEmpty()
+          && given.containsKey(parameter.name())
+          && parameter.defaultValue().isPresent()) {
+        complaints.add(
+            wrong(
+                parameter, "null", new ParameterReading.Bad(Text.of("expected.not-null")), ofForm));
+        continue;
+      }
       if (value.isEmpty()) {
         parameter.defaultValue().ifPresent(preset -> values.put(parameter.name(), preset));
         if (parameter.required()) {

@@ -7,8 +7,11 @@ import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.definition.TriggerStart;
+import dev.tasuki.runbook.expression.AlterationTracer;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.values.altered.Alteration;
+import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -62,10 +65,27 @@ public final class TriggerMatcher {
    * @param targetName the cluster or account; {@code none} for a runbook without a target
    * @param parameters unvalidated JSON values, omitting those that the alert lacks
    * @param start the highest start mode that the trigger allows
+   * @param with the templates that gave the parameters
    */
-  public record Match(String targetName, SortedMap<String, Object> parameters, TriggerStart start) {
+  public record Match(
+      String targetName,
+      SortedMap<String, Object> parameters,
+      TriggerStart start,
+      SortedMap<String, Object> with) {
     public Match {
       parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
+    }
+
+    /** Says which parameters come from the altered fields of the alert. */
+    public SortedMap<String, Alteration> altered(
+        SortedMap<String, Object> alert, Alterations fields) {
+      AlterationTracer tracer =
+          new AlterationTracer(
+              Bindings.of(Map.of("alert", alert)), fields.under("alert"), false, true);
+      SortedMap<String, Alteration> altered = new TreeMap<>();
+      with.forEach(
+          (name, template) -> tracer.of(template).first().ifPresent(it -> altered.put(name, it)));
+      return altered;
     }
   }
 
@@ -155,7 +175,9 @@ public final class TriggerMatcher {
             .map(template -> targets(template, alert, bindings))
             .orElse(List.of(Target.none().name()));
     SortedMap<String, Object> parameters = parameters(runbook, trigger, alert, bindings);
-    return targets.stream().map(target -> new Match(target, parameters, trigger.start())).toList();
+    return targets.stream()
+        .map(target -> new Match(target, parameters, trigger.start(), trigger.with()))
+        .toList();
   }
 
   private static List<String> targets(
@@ -188,8 +210,8 @@ public final class TriggerMatcher {
               map.forEach((key, given) -> rendered.put(key.toString(), given));
             }
           } catch (RunbookException e) {
-            // Without it an optional parameter has its default.
-            if (required(runbook, name)) {
+            // Only a value that the alert lacks leaves an optional parameter at its default.
+            if (required(runbook, name) || !Expressions.lacksValue(e, value.toString())) {
               throw MissingFields.explain(
                   Text.of("subject.parameter.quoted", name), value.toString(), alert, e);
             }

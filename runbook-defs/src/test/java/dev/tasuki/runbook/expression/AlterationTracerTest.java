@@ -47,7 +47,7 @@ final class AlterationTracerTest {
   }
 
   private static Alterations traced(Object tree) {
-    return new AlterationTracer(SHOWN, ALTERED, false).of(tree);
+    return new AlterationTracer(SHOWN, ALTERED, false, true).of(tree);
   }
 
   private static Object value(String expression, Bindings bindings) {

@@ -76,7 +76,7 @@ final class ExpressionsTest {
   @Test
   void aRunUnderOlderRulesStillFailsAtAFinalNewline() {
     Expression count = new Expression("int('71\\n')");
-    Bindings older = new Bindings(BINDINGS.variables(), true, false);
+    Bindings older = new Bindings(BINDINGS.variables(), true, false, false);
 
     assertThat(Expressions.evaluate(count, BINDINGS)).isEqualTo(71L);
     assertThatThrownBy(() -> Expressions.evaluate(count, older)).hasMessageContaining("71");
@@ -227,7 +227,7 @@ final class ExpressionsTest {
         "size(steps.fleet.items[1].zone) > 0"
       })
   void whereAnOlderRunMeetsAnUnopenedOptionalTheMessageSaysHowToOpenIt(String text) {
-    Bindings older = new Bindings(BINDINGS.variables(), false, false);
+    Bindings older = new Bindings(BINDINGS.variables(), false, false, false);
     assertThatThrownBy(() -> Expressions.evaluate(new Expression(text), older))
         .hasMessageEndingWith("if one may be absent, open it: .orValue(…)");
   }

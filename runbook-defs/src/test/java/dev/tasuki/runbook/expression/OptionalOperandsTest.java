@@ -95,7 +95,8 @@ final class OptionalOperandsTest {
   void whatWorksUnderTheOlderRulesGivesTheSameValue(String text) {
     Expression expression = new Expression(text);
     assertThat(Expressions.evaluate(expression, ROW))
-        .isEqualTo(Expressions.evaluate(expression, new Bindings(ROW.variables(), false, false)));
+        .isEqualTo(
+            Expressions.evaluate(expression, new Bindings(ROW.variables(), false, false, false)));
   }
 
   @ParameterizedTest

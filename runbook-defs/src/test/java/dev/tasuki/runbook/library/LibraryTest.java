@@ -81,7 +81,8 @@ final class LibraryTest {
             new TriggerMatcher.Match(
                 "prod-a",
                 new TreeMap<>(Map.of("node", "n1", "patience", "10s")),
-                TriggerStart.EXECUTE));
+                TriggerStart.EXECUTE,
+                matches.getFirst().with()));
     assertThat(
             ParameterValues.check(nodeReplace().definition(), matches.getFirst().parameters())
                 .values())

@@ -1,5 +1,6 @@
 package dev.tasuki.starter.agent;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,6 +11,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.json.ExactNumbers;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.modelcontextprotocol.common.McpTransportContext;
@@ -45,7 +47,7 @@ final class McpEndpoint {
   private static final Logger LOG = LoggerFactory.getLogger(McpEndpoint.class);
   private static final String AGENT = "agent";
 
-  private final McpJsonMapper json = new JacksonMcpJsonMapper(new ObjectMapper());
+  private final McpJsonMapper json = new JacksonMcpJsonMapper(ExactNumbers.mapper(new JsonFactory()).build());
   private final CompletableFuture<McpStatelessServerHandler> server = new CompletableFuture<>();
   private final Transport transport = new Transport();
   private final AgentTools tools;

@@ -28,11 +28,7 @@ record ToolInput(Map<String, Object> arguments) {
   StartRequest start(Mode mode, Optional<String> usualTarget) {
     SortedMap<String, Object> parameters = new TreeMap<>();
     if (arguments.get("parameters") instanceof Map<?, ?> given) {
-      given.forEach((name, value) -> {
-        if (value != null) {
-          parameters.put(name.toString(), value);
-        }
-      });
+      given.forEach((name, value) -> parameters.put(name.toString(), value));
     }
     return new StartRequest(
         required("runbook"),

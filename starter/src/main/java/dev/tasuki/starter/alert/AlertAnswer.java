@@ -32,15 +32,8 @@ public record AlertAnswer(
    *
    * @param state {@code started}, {@code joined}, or {@code proposed}: it only diagnoses, and tells
    *     users
-   * @param ignored why values that the alert gives for optional parameters were not used; left out
-   *     where all were
    */
-  public record Run(
-      String id, String state, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ignored) {
-    public Run {
-      ignored = List.copyOf(ignored);
-    }
-  }
+  public record Run(String id, String state) {}
 
   /**
    * An alert for which nothing was started.

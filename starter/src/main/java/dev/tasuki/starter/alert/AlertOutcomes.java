@@ -62,7 +62,7 @@ final class AlertOutcomes {
       wanted.limited().ifPresent(why -> refused(wanted.runbook(), why));
     }
     note(wanted.alert(), state, wanted.runbook(), wanted.start().target().name(), id, Text.EMPTY);
-    runs.add(new AlertAnswer.Run(id, state, Text.inEnglish(wanted.ignored())));
+    runs.add(new AlertAnswer.Run(id, state));
   }
 
   void heldBack(WantedRun wanted, Breaker breaker) {

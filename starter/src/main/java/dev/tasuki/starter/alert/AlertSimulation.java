@@ -13,7 +13,6 @@ import dev.tasuki.runbook.trigger.TriggerMatcher;
 import dev.tasuki.starter.alert.source.Alert;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
-import dev.tasuki.starter.library.StartableRunbook.TriggerMatch;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.util.ArrayList;
@@ -107,12 +106,7 @@ record AlertSimulation(
                     id, number, "no-match", Text.of("trial.false", trigger.when().text())));
           }
           for (TriggerMatcher.Match one : fits) {
-            results.add(
-                result(
-                    runbook,
-                    number,
-                    new TriggerMatch(one.targetName(), one.parameters(), one.start()),
-                    alert));
+            results.add(result(runbook, number, one, alert));
           }
         } catch (RunbookException e) {
           String outcome = Expressions.lacksKey(e) ? "no-match" : "trigger-failed";
@@ -124,32 +118,32 @@ record AlertSimulation(
   }
 
   private TriggerResult result(
-      StartableRunbook runbook, int number, TriggerMatch match, Alert alert) {
+      StartableRunbook runbook, int number, TriggerMatcher.Match match, Alert alert) {
     String id = runbook.definition().id();
     String part = alert.partIn(match.parameters()).orElse("");
     if (!configured) {
-      StartableRunbook.Fitted fitted = runbook.fit(match.parameters());
+
       return new TriggerResult(
           id,
           number,
           "starts",
-          match.target(),
+          match.targetName(),
           match.start().word(),
-          runbook.parameters(fitted.values()),
-          fitted.ignored(),
+          runbook.parameters(match.parameters()),
+          List.of(),
           part);
     }
     WantedRuns.Found found = wantedRuns.of(integration, alert, runbook, match);
     if (found.wanted().isEmpty() && found.unstarted().isEmpty()) {
       return new TriggerResult(
-          id, number, "no-match", Text.of("settings.other-triggers", match.target()));
+          id, number, "no-match", Text.of("settings.other-triggers", match.targetName()));
     }
     if (found.wanted().isEmpty()) {
       UnstartedAlert why = found.unstarted().getFirst();
       return new TriggerResult(id, number, why.outcome(), why.message());
     }
     WantedRun run = found.wanted().getFirst();
-    List<Text> reasons = new ArrayList<>(run.ignored());
+    List<Text> reasons = new ArrayList<>();
     if (match.start() == TriggerStart.EXECUTE && run.start().mode() != Mode.EXECUTE) {
       reasons.add(run.limited().map(RunbookException::text).orElse(Text.of("trial.limited")));
     }

@@ -18,6 +18,9 @@ final class Proposal {
   /** What is longer is cut: labels are data of others. */
   static final int LONGEST = 500;
 
+  /** Stands for an altered value, which the user has to look up. */
+  static final String UNKNOWN = "<VALUE>";
+
   private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+:,./-]+");
 
   private Proposal() {}

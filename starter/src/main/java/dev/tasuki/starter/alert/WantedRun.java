@@ -11,7 +11,6 @@ import dev.tasuki.starter.run.AlertStart;
 import dev.tasuki.starter.run.LostRuns;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +23,6 @@ import java.util.stream.Stream;
  *
  * @param proposed whether it only proposes itself to users
  * @param command by which a person starts it
- * @param ignored why values that the alert gives for optional parameters are not used
  * @param ids of this run, and then of others that the alert joins if they exist
  * @param limited why it only diagnoses though trigger and integration say {@code execute}
  */
@@ -32,15 +30,10 @@ record WantedRun(
     RunStart start,
     boolean proposed,
     String command,
-    List<Text> ignored,
     Alert alert,
     List<String> ids,
     Optional<RunbookException> limited) {
   private static final int DIGITS = 16;
-
-  WantedRun {
-    ignored = List.copyOf(ignored);
-  }
 
   String runbook() {
     return start.runbook().definition().id();
@@ -54,7 +47,7 @@ record WantedRun(
   /** One of the {@link FurtherRuns} of the same alert, from 1. */
   WantedRun further(int number) {
     RunStart next = start.further(number);
-    return new WantedRun(next, proposed, command, ignored, alert, List.of(next.id()), limited);
+    return new WantedRun(next, proposed, command, alert, List.of(next.id()), limited);
   }
 
   /** The same with none of the ids whose runs Temporal has lost. */
@@ -62,7 +55,7 @@ record WantedRun(
     RunStart current = lost.current(start);
     List<String> all =
         Stream.concat(Stream.of(current.id()), ids.stream().skip(1).map(lost::current)).toList();
-    return new WantedRun(current, proposed, command, ignored, alert, all, limited);
+    return new WantedRun(current, proposed, command, alert, all, limited);
   }
 
   /** As the breakers look at it. */

@@ -18,13 +18,11 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.alert.source.Alert;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
-import dev.tasuki.starter.library.StartableRunbook.Fitted;
-import dev.tasuki.starter.library.StartableRunbook.TriggerMatch;
-import dev.tasuki.starter.library.StartableRunbook.Triggered;
 import dev.tasuki.starter.run.ConfiguredTargets;
 import dev.tasuki.starter.run.RunIds;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.altered.Alteration;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,6 +31,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Says which runs an alert wants. Each trigger of each runbook is asked by itself. */
 final class WantedRuns {
@@ -124,7 +123,7 @@ final class WantedRuns {
     List<UnstartedAlert> unstarted = new ArrayList<>();
     for (StartableRunbook runbook : runbooks.allVariants()) {
       String id = runbook.definition().id();
-      Triggered triggered = runbook.match(alert.source(), seen, otherwise);
+      TriggerMatcher.Found triggered = runbook.match(alert.source(), seen, otherwise);
       for (Text failure : triggered.failures()) {
         unstarted.add(
             new UnstartedAlert(
@@ -134,7 +133,7 @@ final class WantedRuns {
                 "",
                 new RunbookException(RunbookError.EXPRESSION_INVALID, failure)));
       }
-      for (TriggerMatch match : triggered.matches()) {
+      for (TriggerMatcher.Match match : triggered.matches()) {
         Found found = of(integration, alert, runbook, match);
         wanted.addAll(found.wanted());
         unstarted.addAll(found.unstarted());
@@ -147,7 +146,8 @@ final class WantedRuns {
    * Turns a trigger match into a run request or a refusal; empty if the target uses another variant
    * of the runbook.
    */
-  Found of(Integration integration, Alert alert, StartableRunbook runbook, TriggerMatch match) {
+  Found of(
+      Integration integration, Alert alert, StartableRunbook runbook, TriggerMatcher.Match match) {
     String outcome = "target-unknown";
     try {
       Target target = target(runbook, match, alert);
@@ -157,10 +157,10 @@ final class WantedRuns {
       outcome = "refused";
       checkMayName(integration, runbook, target);
       outcome = "parameter-invalid";
-      Fitted fitted = runbook.fit(match.parameters());
-      var _ = runbook.parameters(fitted.values());
+
+      var _ = runbook.parameters(match.parameters());
       outcome = "not-allowed";
-      WantedRun run = wanted(integration, runbook, match, target, fitted, alert);
+      WantedRun run = wanted(integration, runbook, match, target, alert);
       outcome = "refused";
       targets.checkStart(runbook.pin(), target, run.start().mode());
       return new Found(List.of(run), List.of());
@@ -172,7 +172,7 @@ final class WantedRuns {
                   alert,
                   runbook.definition().id(),
                   outcome,
-                  Bounded.line(match.target(), LONGEST_NAME),
+                  Bounded.line(match.targetName(), LONGEST_NAME),
                   e)));
     }
   }
@@ -180,9 +180,8 @@ final class WantedRuns {
   private WantedRun wanted(
       Integration integration,
       StartableRunbook runbook,
-      TriggerMatch match,
+      TriggerMatcher.Match match,
       Target target,
-      Fitted fitted,
       Alert alert) {
     String id = runbook.definition().id();
     boolean executes =
@@ -192,23 +191,28 @@ final class WantedRuns {
     Mode mode = executes && limited.isEmpty() ? Mode.EXECUTE : Mode.DIAGNOSE;
     // An alarm that is wired twice is one run, unless one way may start more than the other.
     String scope = alert.ofAws() ? "aws/" + integration.start() : integration.name();
-    String identity = alert.identity() + alert.partIn(fitted.values()).map("#"::concat).orElse("");
+    String identity =
+        alert.identity() + alert.partIn(match.parameters()).map("#"::concat).orElse("");
     List<List<String>> causes =
         alert.episodes().stream()
             .map(episode -> List.of("alert", scope, identity, episode, id, target.name()))
             .toList();
     allowances.check(asker(integration), Verb.ofMode(mode.word()), id, target);
+    SortedMap<String, Object> seen = seen(integration, alert);
+    SortedMap<String, Alteration> altered = match.altered(seen, alert.alterationsIn(seen));
     boolean proposed = match.start() == TriggerStart.PROPOSE;
-    String command = Bounded.line(Proposal.command(id, fitted.values(), target), Proposal.LONGEST);
+    SortedMap<String, Object> shown = new TreeMap<>(match.parameters());
+    altered.keySet().forEach(name -> shown.put(name, Proposal.UNKNOWN));
+    String command = Bounded.line(Proposal.command(id, shown, target), Proposal.LONGEST);
     RunStart start =
         new RunStart(
             runbook,
             target,
-            fitted.values(),
+            match.parameters(),
             asker(integration),
             mode,
-            reason(proposed, command, fitted.ignored()),
-            Optional.of(origin(integration, alert, proposed)),
+            proposed ? Bounded.line(Proposal.text(command, language), LONGEST_REASON) : "",
+            Optional.of(origin(integration, alert, proposed, altered)),
             causes.isEmpty() ? List.of() : causes.getFirst(),
             Bounded.line(alert.labels().getOrDefault("severity", ""), LONGEST_NAME),
             Optional.empty());
@@ -216,19 +220,18 @@ final class WantedRuns {
         start,
         proposed,
         command,
-        fitted.ignored(),
         alert,
         causes.stream().map(cause -> RunIds.of(id, target.name(), cause)).toList(),
         limited);
   }
 
   /** Never guesses a target: a trigger without a target cannot start a runbook that needs one. */
-  private Target target(StartableRunbook runbook, TriggerMatch match, Alert alert) {
+  private Target target(StartableRunbook runbook, TriggerMatcher.Match match, Alert alert) {
     return targets.choose(
         runbook.definition(),
         runbook.definition().target() == TargetKind.NONE
             ? Optional.empty()
-            : Optional.of(names.name(runbook.definition().target(), match.target(), alert)));
+            : Optional.of(names.name(runbook.definition().target(), match.targetName(), alert)));
   }
 
   private static void checkMayName(
@@ -245,18 +248,11 @@ final class WantedRuns {
     }
   }
 
-  private String reason(boolean proposed, String command, List<Text> ignored) {
-    List<String> parts = new ArrayList<>();
-    if (proposed) {
-      parts.add(Proposal.text(command, language));
-    }
-    if (!ignored.isEmpty()) {
-      parts.add(Text.of("alerting.ignored", Text.join(". ", ignored)).in(language));
-    }
-    return Bounded.line(String.join(" ", parts), LONGEST_REASON);
-  }
-
-  private static AlertOrigin origin(Integration integration, Alert alert, boolean proposed) {
+  private static AlertOrigin origin(
+      Integration integration,
+      Alert alert,
+      boolean proposed,
+      SortedMap<String, Alteration> altered) {
     return new AlertOrigin(
         integration.name(),
         alert.identity(),
@@ -264,7 +260,8 @@ final class WantedRuns {
         alert.summary(),
         alert.link().length() > LONGEST_LINK ? "" : alert.link(),
         alert.since(),
-        proposed);
+        proposed,
+        altered);
   }
 
   private static Person asker(Integration integration) {

@@ -48,6 +48,9 @@ public final class Reruns {
     if (!first.state().ended() || first.reasonNamesRun()) {
       throw refusal(first.state().ended() ? "rerun.of-child" : "rerun.still-open", first);
     }
+    if (!first.alteredParameters().isEmpty()) {
+      throw refusal("rerun.altered", first);
+    }
     Rerun failed = temporal.failedItems(first.id());
     if (failed.items().isEmpty()) {
       throw refusal("rerun.no-failures", first);

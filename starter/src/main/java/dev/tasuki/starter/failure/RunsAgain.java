@@ -90,7 +90,10 @@ public final class RunsAgain {
     SortedMap<String, Object> values = runbook.renamed(first.start().parameters());
     List<String> leftOut =
         values.entrySet().stream()
-            .filter(it -> !declares(runbook, it.getKey()) || isSecretOfRun(it.getValue()))
+            .filter(it ->
+                !declares(runbook, it.getKey())
+                    || first.alteredParameters().contains(it.getKey())
+                    || isSecretOfRun(it.getValue()))
             .map(Map.Entry::getKey)
             .toList();
     values.keySet().removeIf(leftOut::contains);

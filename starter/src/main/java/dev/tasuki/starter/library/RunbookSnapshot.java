@@ -7,7 +7,6 @@ import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.RunbooksCheckup;
 import dev.tasuki.protocol.library.ReloadAnswer;
 import dev.tasuki.runbook.check.CheckedRunbook;
-import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.library.RunbookFiles;
@@ -15,10 +14,6 @@ import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.plan.HighestRisk;
 import dev.tasuki.runbook.trigger.TriggerMatcher;
-import dev.tasuki.starter.library.StartableRunbook.Fitted;
-import dev.tasuki.starter.library.StartableRunbook.TriggerMatch;
-import dev.tasuki.starter.library.StartableRunbook.Triggered;
-import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -164,31 +159,9 @@ public record RunbookSnapshot(
     }
 
     @Override
-    public Fitted fit(SortedMap<String, Object> given) {
-      SortedMap<String, Object> values = new TreeMap<>(given);
-      List<Text> ignored = new ArrayList<>();
-      for (ParameterValues.Complaint complaint :
-          ParameterValues.check(definition(), given).complaints()) {
-        boolean needed =
-            definition().parameters().stream()
-                .filter(parameter -> parameter.name().equals(complaint.parameter()))
-                .allMatch(Parameter::required);
-        if (!needed) {
-          values.remove(complaint.parameter());
-          ignored.add(complaint.whole());
-        }
-      }
-      return new Fitted(values, ignored);
-    }
-
-    @Override
-    public Triggered match(String source, SortedMap<String, Object> alert, boolean otherwise) {
-      TriggerMatcher.Found found = TriggerMatcher.match(definition(), source, alert, otherwise);
-      return new Triggered(
-          found.matches().stream()
-              .map(match -> new TriggerMatch(match.targetName(), match.parameters(), match.start()))
-              .toList(),
-          found.failures());
+    public TriggerMatcher.Found match(
+        String source, SortedMap<String, Object> alert, boolean otherwise) {
+      return TriggerMatcher.match(definition(), source, alert, otherwise);
     }
   }
 }

@@ -5,11 +5,10 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
-import dev.tasuki.runbook.definition.TriggerStart;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.pinned.SettingScope;
-import dev.tasuki.values.message.Text;
+import dev.tasuki.runbook.trigger.TriggerMatcher;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -77,43 +76,9 @@ public interface StartableRunbook {
   }
 
   /**
-   * Drops invalid values of optional parameters so that their defaults apply, since no user is
-   * present to correct them.
-   */
-  default Fitted fit(SortedMap<String, Object> given) {
-    return new Fitted(given, List.of());
-  }
-
-  /**
    * What its triggers make of an alert, each by itself.
    *
    * @param otherwise asks those that take what starts nothing else, instead of the others
    */
-  Triggered match(String source, SortedMap<String, Object> alert, boolean otherwise);
-
-  /**
-   * Values that are to be checked as {@link #parameters} does.
-   *
-   * @param ignored why the others were left out, one sentence for each
-   */
-  record Fitted(SortedMap<String, Object> values, List<Text> ignored) {
-    public Fitted {
-      ignored = List.copyOf(ignored);
-    }
-  }
-
-  /**
-   * The result of matching an alert against the triggers.
-   *
-   * @param failures why matching triggers could not start a run
-   */
-  record Triggered(List<TriggerMatch> matches, List<Text> failures) {
-    public Triggered {
-      matches = List.copyOf(matches);
-      failures = List.copyOf(failures);
-    }
-  }
-
-  /** A matching trigger. The target is empty for a runbook without one. */
-  record TriggerMatch(String target, SortedMap<String, Object> parameters, TriggerStart start) {}
+  TriggerMatcher.Found match(String source, SortedMap<String, Object> alert, boolean otherwise);
 }

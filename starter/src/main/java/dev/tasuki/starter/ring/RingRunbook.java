@@ -14,8 +14,8 @@ import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.ChildVariant;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.trigger.TriggerMatcher;
 import dev.tasuki.starter.library.StartableRunbook;
-import dev.tasuki.starter.library.StartableRunbook.Triggered;
 import dev.tasuki.starter.ring.RingSteps.Child;
 import dev.tasuki.starter.ring.RingSteps.Wave;
 import dev.tasuki.starter.text.Bounded;
@@ -237,7 +237,8 @@ public final class RingRunbook implements StartableRunbook {
   }
 
   @Override
-  public Triggered match(String source, SortedMap<String, Object> alert, boolean otherwise) {
-    return new Triggered(List.of(), List.of());
+  public TriggerMatcher.Found match(
+      String source, SortedMap<String, Object> alert, boolean otherwise) {
+    return new TriggerMatcher.Found(List.of(), List.of());
   }
 }

@@ -1983,7 +1983,6 @@ components:
             properties:
               id: { type: string }
               state: { type: string, enum: [started, joined, proposed] }
-              ignored: { type: array, items: { type: string }, description: "Why values that the alert gives for optional parameters were not used; omitted if all were." }
         heldBack:
           type: array
           description: "Runs that are only proposed to responders, once for all alerts of the runbook and target; omitted if nothing is."

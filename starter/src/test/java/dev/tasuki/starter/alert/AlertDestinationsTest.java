@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,7 +64,8 @@ class AlertDestinationsTest {
             new TreeMap<>(),
             "",
             Map.of(),
-            List.of());
+            List.of(),
+            Set.of());
 
     assertThat(new AlertDestinations(configuration).moved(alert).place().cluster())
         .isEqualTo(target);

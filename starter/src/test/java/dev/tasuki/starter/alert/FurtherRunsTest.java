@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,8 @@ final class FurtherRunsTest {
         new TreeMap<>(),
         "",
         Map.of(),
-        List.of());
+        List.of(),
+        Set.of());
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.tasuki.workflows.run;
 import dev.tasuki.protocol.activity.Descent;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.values.altered.Alterations;
@@ -12,6 +13,8 @@ import dev.tasuki.workflows.interpreter.state.RunMemory;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The one input of every run.
@@ -43,9 +46,15 @@ public record RunInput(
         Optional.empty(),
         Optional.empty(),
         tags,
-        Optional.empty(),
+        start.body().alert().flatMap(RunInput::alteredBy),
         Optional.empty(),
         Optional.empty());
+  }
+
+  private static Optional<Alterations> alteredBy(AlertOrigin alert) {
+    SortedMap<String, Alterations> parameters = new TreeMap<>();
+    alert.altered().forEach((name, alteration) -> parameters.put(name, Alterations.of(alteration)));
+    return Alterations.ofParts(parameters).ifAny();
   }
 
   /** The input of the child that an order starts. */

@@ -8,6 +8,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.MomentText;
+import dev.tasuki.values.type.Values;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Base64;
@@ -51,7 +52,10 @@ final class SdkValues {
       if (member == null || field == null) {
         throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("aws.no-parameter", at));
       }
-      field.set(builder, toSdk(field, member.shape(), value, at));
+      // AWS does not tell a member that is null from one that is absent.
+      if (value != null) {
+        field.set(builder, toSdk(field, member.shape(), value, at));
+      }
     });
   }
 
@@ -123,8 +127,9 @@ final class SdkValues {
     };
   }
 
-  private static Document document(Object value) {
+  private static Document document(@Nullable Object value) {
     return switch (value) {
+      case null -> Document.fromNull();
       case Map<?, ?> entries -> {
         Document.MapBuilder map = Document.mapBuilder();
         entries.forEach((key, item) -> map.putDocument(key.toString(), document(item)));
@@ -171,11 +176,7 @@ final class SdkValues {
             plain(item, element(shape)).ifPresent(known -> map.put(String.valueOf(key), known)));
         yield Optional.of(map);
       }
-      case Document json when json.isMap() -> plain(json.asMap(), shape);
-      case Document json when json.isList() -> plain(json.asList(), shape);
-      case Document json when json.isNumber() ->
-          plain(Json.read(json.asNumber().stringValue(), Number.class), shape);
-      case Document json -> Optional.ofNullable(json.unwrap());
+      case Document json -> Optional.ofNullable(json(json));
       case SdkBytes bytes ->
           Optional.of(Base64.getEncoder().encodeToString(bytes.asByteArrayUnsafe()));
       case Instant time -> Optional.of(time.toString());
@@ -190,9 +191,22 @@ final class SdkValues {
     };
   }
 
+  private static @Nullable Object json(Document document) {
+    if (document.isMap()) {
+      SortedMap<String, @Nullable Object> fields = new TreeMap<>();
+      document.asMap().forEach((name, field) -> fields.put(name, json(field)));
+      return fields;
+    }
+    if (document.isList()) {
+      return document.asList().stream().map(SdkValues::json).toList();
+    }
+    return document.isNumber()
+        ? Values.fromCel(Json.read(document.asNumber().stringValue(), Number.class)).orElseThrow()
+        : document.unwrap();
+  }
+
   private String element(String name) {
-    AwsShape shape = service.shape(name);
-    return shape.type() == AwsShape.Type.DOCUMENT ? name : shape.element().shape();
+    return service.shape(name).element().shape();
   }
 
   /** Where Java reserves the name, as with {@code Return}, the field is named like its getter. */

@@ -14,6 +14,9 @@ final class GivenFields {
   private static final Set<String> METADATA = Set.of("labels", "annotations", "ownerReferences");
   private static final Set<String> BY_INPUTS = Set.of("kind", "apiVersion");
 
+  /** Kubernetes itself writes null here in a template, so it comes back with what was read. */
+  private static final String UNSET_TIME = ".metadata.creationTimestamp";
+
   private GivenFields() {}
 
   /**
@@ -57,10 +60,11 @@ final class GivenFields {
     if (value instanceof Map<?, ?> map) {
       map.forEach((key, inner) -> {
         String at = path.isEmpty() ? String.valueOf(key) : path + "." + key;
-        if (inner == null) {
+        if (inner != null) {
+          withoutNull(action, input, at, inner);
+        } else if (!at.endsWith(UNSET_TIME)) {
           throw invalid(action, input, Text.of("fields.null", at), Text.of("fields.no-removal"));
         }
-        withoutNull(action, input, at, inner);
       });
     } else if (value instanceof Collection<?> list) {
       list.forEach(inner -> {

@@ -13,6 +13,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.output.OutputLine;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.ListWithNulls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses {@code $TASUKI_OUTPUT}, which has lines {@code name=value}, and values of several lines
@@ -198,11 +200,13 @@ public final class OutputFile {
           CredentialMasking.hides(key, TextNode.valueOf(text))
               ? CredentialMasking.MARK
               : hidden(text, mask);
-      case List<?> items -> items.stream().map(item -> hiddenInJson(key, item, mask)).toList();
+      case List<?> items -> ListWithNulls.each(items, item -> hiddenInJson(key, item, mask));
       case Map<?, ?> fields -> {
-        SortedMap<String, Object> copy = new TreeMap<>();
+        SortedMap<String, @Nullable Object> copy = new TreeMap<>();
         fields.forEach((name, field) ->
-            copy.put(hidden(name.toString(), mask), hiddenInJson(name.toString(), field, mask)));
+            copy.put(
+                hidden(name.toString(), mask),
+                field == null ? null : hiddenInJson(name.toString(), field, mask)));
         yield copy;
       }
       case Object other ->

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts an HTTP response to a step output: bounded, without credentials, and usable in
@@ -87,13 +88,12 @@ final class KeptAnswer {
         && (levels == 0 || json.valueStream().anyMatch(inner -> isDeeper(inner, levels - 1)));
   }
 
-  /** Expressions have no null, so it is left out. */
-  private Object value(String key, JsonNode json) {
+  private @Nullable Object value(String key, JsonNode json) {
+    if (json.isNull()) {
+      return null;
+    }
     if (json.isArray()) {
-      return json.valueStream()
-          .filter(item -> !item.isNull())
-          .map(item -> value(key, item))
-          .toList();
+      return json.valueStream().map(item -> value(key, item)).toList();
     }
     if (json.isTextual()) {
       return CredentialMasking.hides(key, json) || SECRET_FIELD.matcher(key).matches()
@@ -104,22 +104,13 @@ final class KeptAnswer {
       return json.booleanValue();
     }
     if (json.isNumber()) {
-      return number(json);
+      return json.isInt() ? (Object) json.longValue() : json.numberValue();
     }
-    SortedMap<String, Object> fields = new TreeMap<>();
+    SortedMap<String, @Nullable Object> fields = new TreeMap<>();
     json.propertyStream()
-        .filter(field -> !field.getValue().isNull())
         .forEach(
             field -> fields.put(text(field.getKey()), value(field.getKey(), field.getValue())));
     return fields;
-  }
-
-  /** A number that expressions cannot represent is kept as text, so that it stays exact. */
-  private static Object number(JsonNode json) {
-    if (json.isIntegralNumber()) {
-      return json.canConvertToLong() ? (Object) json.longValue() : json.asText();
-    }
-    return Double.isFinite(json.doubleValue()) ? (Object) json.doubleValue() : json.asText();
   }
 
   private String text(String text) {

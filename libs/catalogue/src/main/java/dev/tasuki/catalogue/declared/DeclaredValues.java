@@ -85,7 +85,7 @@ final class DeclaredValues {
           case ValueType.Text _, ValueType.Secret _ ->
               text(json).map(text -> word(path, field, text));
           case ValueType.Int _ -> number(json).flatMap(DeclaredValues::whole);
-          case ValueType.Real _ -> number(json).map(Number::doubleValue);
+          case ValueType.Real _ -> number(json).map(Values::real);
           case ValueType.Bool _ -> Optional.ofNullable(json).filter(Boolean.class::isInstance);
           case ValueType.Span _ -> text(json).flatMap(DurationText::parse).map(Duration::toString);
           case ValueType.Moment _ -> text(json).flatMap(MomentText::parse).map(Instant::toString);
@@ -94,18 +94,11 @@ final class DeclaredValues {
           case ValueType.Maybe maybe -> Optional.of(value(path, field, maybe.of(), json));
           case ValueType.Structure _ -> Optional.of(record(path, field.fields(), json));
           case ValueType.Listing list when json instanceof List<?> items ->
-              Optional.of(
-                  items.stream()
-                      .filter(item -> isKept(item, list.of()))
-                      .map(item -> value(path + "[]", field, list.of(), item))
-                      .toList());
+              Optional.of(items.stream().map(item -> part(path, field, list.of(), item)).toList());
           case ValueType.Mapping map when json instanceof Map<?, ?> entries -> {
-            SortedMap<String, Object> values = new TreeMap<>();
-            entries.forEach((key, item) -> {
-              if (isKept(item, map.of())) {
-                values.put(String.valueOf(key), value(path + "[]", field, map.of(), item));
-              }
-            });
+            SortedMap<String, @Nullable Object> values = new TreeMap<>();
+            entries.forEach(
+                (key, item) -> values.put(String.valueOf(key), part(path, field, map.of(), item)));
             yield Optional.of(values);
           }
           case ValueType.Listing _, ValueType.Mapping _ -> Optional.empty();
@@ -113,9 +106,9 @@ final class DeclaredValues {
     return value.orElseThrow(() -> wrongType(path, type.word()));
   }
 
-  /** Expressions have no null, so it is left out where the type allows one. */
-  private static boolean isKept(@Nullable Object item, ValueType type) {
-    return item != null || !(type instanceof ValueType.Dyn || type instanceof ValueType.Maybe);
+  private static @Nullable Object part(
+      String path, Input field, ValueType type, @Nullable Object json) {
+    return json == null && type.takesNull() ? null : value(path + "[]", field, type, json);
   }
 
   private static String word(String path, Input field, String text) {

@@ -2,6 +2,7 @@ package dev.tasuki.catalogue.script;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import dev.tasuki.values.json.ExactNumbers;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.type.ListText;
 import dev.tasuki.values.type.ValueType;
@@ -67,8 +68,8 @@ public record DeclaredOutput(Type type, boolean optional) {
         case STRING, SECRET, FILE -> Optional.of(text);
         case INT -> Optional.of(Long.parseLong(word));
         case NUMBER ->
-            Optional.of(new BigDecimal(word).doubleValue())
-                .filter(Double::isFinite)
+            Optional.of(ExactNumbers.real(new BigDecimal(word)))
+                .filter(number -> Double.isFinite(number.doubleValue()))
                 .map(Object.class::cast);
         case BOOL ->
             word.matches("(?i)true|false")
@@ -81,7 +82,8 @@ public record DeclaredOutput(Type type, boolean optional) {
                         .readerFor(Object.class)
                         .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                         .readValue(text))
-                .flatMap(Values::fromCel);
+                .flatMap(Values::fromCel)
+                .map(Values::toJson);
       };
     } catch (NumberFormatException | JsonProcessingException notOfThisType) {
       return Optional.empty();

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -140,6 +141,8 @@ public final class ScriptRules {
     Map<String, Object> entries = new TreeMap<>();
     if (with.get(input) instanceof Map<?, ?> map) {
       map.forEach((name, value) -> entries.put(name.toString(), value));
+      // The check of types refuses a null.
+      entries.values().removeIf(Objects::isNull);
     }
     return entries;
   }

@@ -8,6 +8,7 @@ import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.MomentText;
 import dev.tasuki.values.type.TypeText;
 import dev.tasuki.values.type.ValueType;
+import dev.tasuki.values.type.Values;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -98,7 +99,7 @@ public final class AnswerCompletion {
       case ValueType.Text text when given instanceof String -> given;
       case ValueType.Secret secret when given instanceof String -> given;
       case ValueType.Int whole when isWhole(given) -> ((Number) given).longValue();
-      case ValueType.Real real when given instanceof Number number -> number.doubleValue();
+      case ValueType.Real real when given instanceof Number number -> Values.real(number);
       case ValueType.Bool bool when given instanceof Boolean -> given;
       case ValueType.Span span when given instanceof String text && duration(text).isPresent() ->
           duration(text).get();

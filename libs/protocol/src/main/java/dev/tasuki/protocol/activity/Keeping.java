@@ -8,6 +8,7 @@ import dev.tasuki.runbook.expression.AlterationTracer;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.values.altered.Approximations;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.type.Kept;
@@ -87,8 +88,12 @@ public record Keeping(
       keep.forEach(
           (name, value) -> kept.put(name, Kept.write(Expressions.evaluate(value, bindings))));
       Alterations read = altered.orElse(Alterations.NONE).with("result", answer.alterations());
+      boolean approximate =
+          Approximations.arePossibleIn(List.of(answer.output(), variables))
+              || AlterationTracer.parsesJson(keep);
       return ActionAnswer.kept(kept, answer.changed())
-          .withAlterations(new AlterationTracer(bindings, read, false).of(keep).and(ofUndo));
+          .withAlterations(
+              new AlterationTracer(bindings, read, false, approximate).of(keep).and(ofUndo));
     } catch (RunbookException e) {
       return ActionAnswer.flawed(CauseText.message(e), essential(answer.output()), answer.changed())
           .withAlterations(ofUndo);

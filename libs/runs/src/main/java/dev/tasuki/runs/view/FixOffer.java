@@ -50,7 +50,9 @@ public record FixOffer(
    */
   public static List<FixOffer> of(RunView run) {
     List<FixOffer> offers = new ArrayList<>();
-    if (run.start().mode() != Mode.EXECUTE && run.state() == RunState.DONE) {
+    if (run.start().mode() != Mode.EXECUTE
+        && run.state() == RunState.DONE
+        && run.alteredParameters().isEmpty()) {
       offers.add(new FixOffer(0, run.runbook(), run.parametersForExecution(), run.results().fix()));
     }
     for (RunProposal next :

@@ -102,6 +102,7 @@ final class NextCommand {
   static Optional<String> execution(RunView view) {
     if (view.start().mode() == Mode.EXECUTE
         || view.state() != RunState.DONE
+        || !view.alteredParameters().isEmpty()
         || view.results().whyUnavailable(view.runbook()).isPresent()) {
       return Optional.empty();
     }

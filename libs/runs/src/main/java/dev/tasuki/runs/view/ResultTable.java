@@ -102,7 +102,10 @@ public record ResultTable(String name, List<String> columns, List<List<Object>> 
       return text(cell);
     }
     // The file may be printed on a terminal.
-    String text = text(cell).lines().map(OutputLine::printable).collect(Collectors.joining("\n"));
+    String text =
+        Stream.of(text(cell).split("\\r\\n?|\\n", -1))
+            .map(OutputLine::printable)
+            .collect(Collectors.joining("\n"));
     return "\""
         + (FORMULA.matcher(text).lookingAt() ? "'" : "")
         + text.replace("\"", "\"\"")

@@ -20,7 +20,9 @@ import dev.tasuki.runs.view.parts.UnavailableFix;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -243,9 +245,19 @@ public record RunView(
         leftOut);
   }
 
-  /** For a run that executes what this one has looked at. */
+  /** For a run that executes what this one has looked at. Altered values are left out. */
   public SortedMap<String, Object> parametersForExecution() {
-    return start.triage().map(it -> it.forExecution(start.parameters())).orElse(start.parameters());
+    SortedMap<String, Object> real = new TreeMap<>(start.parameters());
+    real.keySet().removeAll(alteredParameters());
+    return start.triage().map(it -> it.forExecution(real)).orElse(real);
+  }
+
+  /**
+   * The parameters that come from a masked or shortened field of the alert. No other run takes
+   * them.
+   */
+  public Set<String> alteredParameters() {
+    return start.alert().map(it -> it.altered().keySet()).orElse(Set.of());
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The command that executes a runbook, on one line that can be pasted into a shell. */
 public final class StartCommandLine {
@@ -51,8 +52,9 @@ public final class StartCommandLine {
   }
 
   /** A JSON value as it is typed on a command line. */
-  public static String typed(Object json) {
+  public static String typed(@Nullable Object json) {
     return switch (json) {
+      case null -> "null";
       case String text -> text;
       case List<?> list ->
           list.stream().map(StartCommandLine::typed).collect(Collectors.joining(","));

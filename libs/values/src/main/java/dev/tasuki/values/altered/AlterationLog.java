@@ -126,7 +126,10 @@ public final class AlterationLog {
             : Alterations.NONE;
     if (value instanceof List<?> items) {
       for (int i = 0; i < items.size(); i++) {
-        parts.put(Integer.toString(i), find(prefix + i, items.get(i)));
+        // Expressions do not count nulls.
+        if (items.get(i) != null) {
+          parts.put(Integer.toString(parts.size()), find(prefix + i, items.get(i)));
+        }
       }
     } else if (value instanceof Map<?, ?> entries) {
       for (Map.Entry<?, ?> entry : entries.entrySet()) {

@@ -64,6 +64,11 @@ public record Alterations(
         : new Alterations(one, Optional.empty(), new TreeMap<>());
   }
 
+  /** The alterations of a value that is computed from an altered one. */
+  public static Alterations of(Alteration whole) {
+    return new Alterations(Optional.of(whole), Optional.empty(), new TreeMap<>());
+  }
+
   public boolean none() {
     return whole.isEmpty() && incomplete.isEmpty() && parts.isEmpty();
   }

@@ -10,7 +10,6 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.nio.charset.StandardCharsets;
@@ -24,12 +23,12 @@ import java.util.SortedMap;
  * Reads and writes JSON the same way everywhere. Absent optionals are left out, durations and
  * instants are ISO-8601 text, map entries are sorted by key and record components stand in their
  * declared order, so that equal values have equal text. A list or a map that is missing is read as
- * an empty one ({@link LeavesOutEmpty}).
+ * an empty one ({@link LeavesOutEmpty}). No number is rounded ({@link ExactNumbers}).
  */
 public class Json {
   private static final ObjectMapper MAPPER =
       missingAsEmpty(
-          JsonMapper.builder(
+          ExactNumbers.mapper(
                   // A run can join texts into a longer one than Jackson reads by default.
                   JsonFactory.builder()
                       .streamReadConstraints(

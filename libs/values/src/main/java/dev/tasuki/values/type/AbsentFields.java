@@ -49,12 +49,12 @@ public final class AbsentFields {
         new AbsentFields(BitSet.valueOf(Base64.getDecoder().decode(note))).restore(fields);
   }
 
-  private void compare(Object completed, @Nullable Object given) {
+  private void compare(@Nullable Object completed, @Nullable Object given) {
     if (completed instanceof Map<?, ?> record) {
       sorted(record)
           .forEach((name, field) -> {
             Object sent = given instanceof Map<?, ?> fields ? fields.get(name) : null;
-            bits.set(position++, sent == null);
+            bits.set(position++, sent == null && field != null);
             compare(field, sent);
           });
     } else if (completed instanceof List<?> items) {

@@ -5,7 +5,6 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,16 +32,11 @@ public final class Kept {
       case Instant instant -> marked(TIMESTAMP, instant.toString());
       case Optional<?> optional ->
           optional.map(v -> marked(SOME, write(v))).orElseGet(() -> marked(NONE, true));
-      case List<?> list -> {
-        List<Object> items = new ArrayList<>();
-        list.forEach(item -> items.add(write(item)));
-        yield items;
-      }
+      case List<?> list -> ListWithNulls.each(list, Kept::write);
       case Map<?, ?> map -> {
-        SortedMap<String, Object> entries = new TreeMap<>();
-        map.forEach((name, item) -> entries.put(String.valueOf(name), write(item)));
+        SortedMap<String, Object> entries = CompletedRecord.each(map, Kept::write);
         boolean likeMarked = entries.keySet().stream().anyMatch(name -> name.startsWith(MARK));
-        if (likeMarked || !(map instanceof CompletedRecord)) {
+        if (likeMarked || CompletedRecord.absentIn(map).isEmpty()) {
           yield likeMarked ? marked(MAP, entries) : entries;
         }
         SortedMap<String, Object> given = new TreeMap<>(entries);
@@ -60,11 +54,7 @@ public final class Kept {
    */
   public static Object read(Object json) {
     return switch (json) {
-      case List<?> list -> {
-        List<Object> items = new ArrayList<>();
-        list.forEach(item -> items.add(read(item)));
-        yield items;
-      }
+      case List<?> list -> ListWithNulls.of(ListWithNulls.each(list, Kept::read));
       case Map<?, ?> map when map.size() == 1 -> single(map);
       case Map<?, ?> map -> entries(AbsentFields.restored(map));
       default ->
@@ -89,9 +79,7 @@ public final class Kept {
   }
 
   private static SortedMap<String, Object> entries(Map<?, ?> map) {
-    SortedMap<String, Object> values = new TreeMap<>();
-    map.forEach((name, value) -> values.put(String.valueOf(name), read(value)));
-    return CompletedRecord.of(values, CompletedRecord.absentIn(map));
+    return CompletedRecord.of(CompletedRecord.each(map, Kept::read), CompletedRecord.absentIn(map));
   }
 
   private static SortedMap<String, Object> marked(String mark, Object value) {

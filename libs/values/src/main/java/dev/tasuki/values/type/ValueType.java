@@ -42,6 +42,11 @@ public sealed interface ValueType {
     };
   }
 
+  /** Whether an item of a list or a map of this type may be null. */
+  default boolean takesNull() {
+    return this instanceof Dyn || this instanceof Maybe;
+  }
+
   record Text() implements ValueType {}
 
   record Int() implements ValueType {}

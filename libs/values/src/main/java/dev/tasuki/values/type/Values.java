@@ -3,9 +3,11 @@ package dev.tasuki.values.type;
 import com.google.common.primitives.UnsignedLong;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.json.ExactNumbers;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -13,12 +15,19 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Values of expressions from and to JSON and text. */
 public final class Values {
+  /** Stands for a field or an item until it is left out. */
+  private static final Object NO_VALUE = new Object();
+
   private Values() {}
 
   /**
@@ -33,7 +42,7 @@ public final class Values {
       case ValueType.Text text when json instanceof String value -> value;
       case ValueType.Secret secret when json instanceof String value -> value;
       case ValueType.Int whole when isWhole(json) -> ((Number) json).longValue();
-      case ValueType.Real real when json instanceof Number number -> number.doubleValue();
+      case ValueType.Real real when json instanceof Number number -> real(number);
       case ValueType.Bool bool when json instanceof Boolean value -> value;
       case ValueType.Span span -> duration(json);
       case ValueType.Moment moment -> moment(json);
@@ -41,18 +50,11 @@ public final class Values {
       case ValueType.Maybe maybe when json instanceof Optional<?> optional ->
           optional.map(value -> fromJson(value, maybe.of()));
       case ValueType.Maybe maybe -> Optional.of(fromJson(json, maybe.of()));
-      case ValueType.Listing list when json instanceof List<?> items -> {
-        List<Object> values = new ArrayList<>();
-        for (Object item : items) {
-          values.add(fromJson(item, list.of()));
-        }
-        yield Collections.unmodifiableList(values);
-      }
-      case ValueType.Mapping map when json instanceof Map<?, ?> entries -> {
-        SortedMap<String, Object> values = new TreeMap<>();
-        entries.forEach((key, value) -> values.put(key.toString(), fromJson(value, map.of())));
-        yield Collections.unmodifiableSortedMap(values);
-      }
+      case ValueType.Listing list when json instanceof List<?> items ->
+          ListWithNulls.of(ListWithNulls.each(items, item -> fromJson(item, list.of())));
+      case ValueType.Mapping map when json instanceof Map<?, ?> entries ->
+          CompletedRecord.of(
+              CompletedRecord.each(entries, value -> fromJson(value, map.of())), Set.of());
       case ValueType.Structure structure when json instanceof Map<?, ?> entries ->
           structure(AbsentFields.restored(entries), structure);
       case ValueType.Text text -> throw mismatch(json, Text.of("value.kind.text"));
@@ -79,6 +81,13 @@ public final class Values {
     return CompletedRecord.of(values, CompletedRecord.absentIn(entries));
   }
 
+  /** Returns a number of the type {@code number}: a double, unless that would lose digits. */
+  public static Number real(Number number) {
+    return number instanceof Double || number instanceof Float
+        ? (Number) number.doubleValue()
+        : ExactNumbers.real(new BigDecimal(number.toString()));
+  }
+
   private static Object plain(Object json) {
     return fromCel(json).orElseThrow(() -> mismatch(json, Text.of("expected.json")));
   }
@@ -95,8 +104,9 @@ public final class Values {
       case Instant instant -> Optional.of(instant);
       case Double real -> Optional.of(real);
       case Float real -> Optional.of(real.doubleValue());
-      case BigDecimal real -> Optional.of(real.doubleValue());
-      case UnsignedLong whole -> Optional.of(whole.longValue());
+      case BigDecimal real -> Optional.of(ExactNumbers.real(real));
+      case BigInteger whole -> Optional.of(ExactNumbers.whole(whole));
+      case UnsignedLong whole -> fromCel(whole.bigIntegerValue());
       case Number whole -> Optional.of(whole.longValue());
       case Optional<?> optional ->
           optional.isEmpty()
@@ -109,49 +119,72 @@ public final class Values {
   }
 
   private static Optional<Object> fromCel(List<?> list) {
-    List<Object> values = new ArrayList<>();
-    for (Object item : list) {
-      // Expressions have no null, so it is left out, as it is in a map.
-      if (item == null) {
-        continue;
-      }
-      Optional<Object> value = fromCel(item);
-      if (value.isEmpty()) {
+    List<@Nullable Object> values = new ArrayList<>();
+    for (Object item : ListWithNulls.all(list)) {
+      Optional<Object> value = item == null ? Optional.empty() : fromCel(item);
+      if (item != null && value.isEmpty()) {
         return Optional.empty();
       }
-      values.add(value.get());
+      values.add(value.orElse(null));
     }
-    return Optional.of(Collections.unmodifiableList(values));
+    return Optional.of(ListWithNulls.of(values));
   }
 
   private static Optional<Object> fromCel(Map<?, ?> map) {
-    SortedMap<String, Object> values = new TreeMap<>();
-    for (Map.Entry<?, ?> entry : map.entrySet()) {
-      Optional<Object> value =
-          entry.getValue() == null ? Optional.empty() : fromCel(entry.getValue());
-      // JSON of systems that write null for what is absent.
-      value.ifPresent(known -> values.put(String.valueOf(entry.getKey()), known));
-    }
+    SortedMap<String, @Nullable Object> values =
+        CompletedRecord.each(map, field -> fromCel(field).orElse(NO_VALUE));
+    values.values().removeIf(NO_VALUE::equals);
     return Optional.of(CompletedRecord.of(values, CompletedRecord.absentIn(map)));
   }
 
-  /** A JSON value: durations and timestamps as ISO-8601 text, empty optionals left out. */
+  /**
+   * A JSON value: durations and timestamps as ISO-8601 text, empty optionals left out, and nulls
+   * where the source had them.
+   */
   public static Object toJson(Object value) {
     return switch (value) {
       case Duration duration -> duration.toString();
       case Instant instant -> instant.toString();
       case Optional<?> optional -> optional.<Object>map(Values::toJson).orElse("");
-      case List<?> list -> list.stream().filter(Values::present).map(item -> toJson(item)).toList();
+      case List<?> list -> {
+        List<@Nullable Object> json = ListWithNulls.each(list, Values::partToJson);
+        json.removeIf(NO_VALUE::equals);
+        yield Collections.unmodifiableList(json);
+      }
       case Map<?, ?> map -> {
-        SortedMap<String, Object> json = new TreeMap<>();
-        map.forEach((key, item) -> {
-          if (present(item)) {
-            json.put(key.toString(), toJson(item));
-          }
-        });
+        SortedMap<String, @Nullable Object> json = CompletedRecord.each(map, Values::partToJson);
+        json.values().removeIf(NO_VALUE::equals);
         yield Collections.unmodifiableSortedMap(json);
       }
       default -> value;
+    };
+  }
+
+  private static Object partToJson(Object value) {
+    return present(value) ? toJson(value) : NO_VALUE;
+  }
+
+  /** Returns a value of expressions without its nulls, at any depth. */
+  public static Object withoutNulls(Object value) {
+    return withoutNulls(value, UnaryOperator.identity());
+  }
+
+  /** The same, with each scalar converted. */
+  public static Object withoutNulls(Object value, UnaryOperator<Object> scalars) {
+    return switch (value) {
+      case List<?> list ->
+          ListWithNulls.all(list).stream()
+              .filter(Objects::nonNull)
+              .map(item -> withoutNulls(item, scalars))
+              .toList();
+      case Map<?, ?> map -> {
+        SortedMap<String, @Nullable Object> fields =
+            CompletedRecord.each(map, field -> withoutNulls(field, scalars));
+        fields.values().removeIf(Objects::isNull);
+        yield CompletedRecord.of(fields, CompletedRecord.absentIn(map));
+      }
+      case Optional<?> optional -> optional.map(inner -> withoutNulls(inner, scalars));
+      default -> scalars.apply(value);
     };
   }
 
@@ -164,10 +197,8 @@ public final class Values {
     return switch (value) {
       case String text -> Optional.of(text);
       case Duration duration -> Optional.of(DurationText.write(duration));
-      case Double real when real == Math.rint(real) && Math.abs(real) < 1e15 ->
-          Optional.of(Long.toString(Math.round(real)));
-      case Long whole -> Optional.of(whole.toString());
-      case Double real -> Optional.of(real.toString());
+      case Double real when !Double.isFinite(real) -> Optional.of(real.toString());
+      case Number number -> Optional.of(ExactNumbers.digits(number));
       case Boolean bool -> Optional.of(bool.toString());
       case Instant instant -> Optional.of(instant.toString());
       default -> Optional.empty();

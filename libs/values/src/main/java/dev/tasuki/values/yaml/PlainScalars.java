@@ -1,10 +1,12 @@
 package dev.tasuki.values.yaml;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.json.ExactNumbers;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
+import java.math.BigDecimal;
 import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.resolver.ScalarResolver;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
@@ -49,11 +51,11 @@ final class PlainScalars {
     return Long.parseLong(text);
   }
 
-  private static Double real(String text) {
+  private static Number real(String text) {
     double value = Double.parseDouble(text);
     if (!Double.isFinite(value)) {
       throw new NumberFormatException(text);
     }
-    return value;
+    return ExactNumbers.real(new BigDecimal(text));
   }
 }

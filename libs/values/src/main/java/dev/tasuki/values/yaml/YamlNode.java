@@ -20,8 +20,9 @@ public sealed interface YamlNode {
    * A single value.
    *
    * @param text after quotes, escapes and folding are taken away
-   * @param value what {@code text} means: {@code String}, {@code Long}, {@code Double} or {@code
-   *     Boolean}; always the text itself where it is quoted or a block
+   * @param value what {@code text} means: {@code String}, a number of {@link
+   *     dev.tasuki.values.json.ExactNumbers} or {@code Boolean}; always the text itself where it is
+   *     quoted or a block
    * @param layout where each character of {@code text} stands
    */
   record Scalar(Place place, String text, Style style, Object value, ScalarLayout layout)
@@ -29,8 +30,7 @@ public sealed interface YamlNode {
     @Override
     public Text kind() {
       return switch (value) {
-        case Long whole -> Text.of("yaml.kind.number", whole);
-        case Double real -> Text.of("yaml.kind.number", real);
+        case Number number -> Text.of("yaml.kind.number", number);
         case Boolean bool -> Text.of("yaml.kind.value", bool);
         default -> Text.of("yaml.kind.text");
       };

@@ -9,10 +9,12 @@ import org.junit.jupiter.api.Test;
 
 final class JsonNullTest {
   @Test
-  void nullIsLeftOutOfListsAndMaps() {
+  void nullIsHiddenFromExpressionsAndWrittenAgain() {
     Object json = Json.read("{\"rules\": [[\"*\", null]], \"none\": null}", Object.class);
 
-    assertThat(Values.toJson(Values.fromJson(json, new ValueType.Dyn())))
-        .isEqualTo(Map.of("rules", List.of(List.of("*"))));
+    Object value = Values.fromJson(json, new ValueType.Dyn());
+
+    assertThat(value).isEqualTo(Map.of("rules", List.of(List.of("*"))));
+    assertThat(Values.toJson(value)).isEqualTo(json);
   }
 }

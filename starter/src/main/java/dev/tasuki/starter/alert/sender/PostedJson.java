@@ -9,26 +9,31 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
-import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.CompletedRecord;
+import dev.tasuki.values.type.ListWithNulls;
+import dev.tasuki.values.type.Values;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.CharacterCodingException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * JSON of a sender of alerts, read by JSON pointers. All methods throw {@code USAGE_WRONG}.
@@ -187,35 +192,30 @@ public record PostedJson(JsonNode node, String where) {
     }
   }
 
-  /** As expressions see it: without nulls, and an empty map if it is absent. */
+  /** As a value of expressions; an empty map if it is absent. */
   public Object value() {
-    return has("") ? value(node, UnaryOperator.identity()) : Map.of();
+    return value(UnaryOperator.identity());
   }
 
-  /** The same without credentials: senders such as Falco quote whole command lines. */
-  public Object masked() {
-    return has("") ? value(node, Masks::overField) : Map.of();
+  /** The same with each text masked, since senders such as Falco quote whole command lines. */
+  public Object value(UnaryOperator<String> mask) {
+    return has("") ? value(node, mask) : Map.of();
   }
 
   private static Object value(JsonNode node, UnaryOperator<String> texts) {
     if (node.isObject()) {
-      SortedMap<String, Object> map = new TreeMap<>();
-      node.propertyStream()
-          .filter(field -> !field.getValue().isNull())
-          .forEach(field -> map.put(field.getKey(), value(field.getValue(), texts)));
-      return map;
+      SortedMap<String, @Nullable Object> map = new TreeMap<>();
+      node.forEachEntry(
+          (name, field) -> map.put(name, field.isNull() ? null : value(field, texts)));
+      return CompletedRecord.of(map, Set.of());
     }
     if (node.isArray()) {
-      return node.valueStream()
-          .filter(item -> !item.isNull())
-          .map(item -> value(item, texts))
-          .toList();
+      List<@Nullable Object> items = new ArrayList<>();
+      node.forEach(item -> items.add(item.isNull() ? null : value(item, texts)));
+      return ListWithNulls.of(items);
     }
-    if (node.isInt() || node.isLong()) {
-      return node.longValue();
-    }
-    if (node.isDouble() && Double.isFinite(node.doubleValue())) {
-      return node.doubleValue();
+    if (node.isNumber()) {
+      return Values.fromCel(node.numberValue()).orElseThrow();
     }
     return node.isBoolean() ? node.booleanValue() : texts.apply(node.asText());
   }

@@ -4,6 +4,9 @@ import dev.tasuki.runbook.trigger.AlertFields;
 import dev.tasuki.runbook.trigger.AlertPlace;
 import dev.tasuki.runbook.trigger.AlertSeverity;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.altered.Alteration;
+import dev.tasuki.values.altered.AlterationLog;
+import dev.tasuki.values.altered.Alterations;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -25,6 +28,7 @@ import java.util.TreeMap;
  * @param link back to the source; empty if it gave none
  * @param detail the source's own fields
  * @param parts its metrics or entities, if it has more than its own labels can name
+ * @param marks the texts that stand in it for something that Tasuki has masked
  */
 public record Alert(
     String source,
@@ -38,7 +42,8 @@ public record Alert(
     SortedMap<String, String> annotations,
     String link,
     Object detail,
-    List<Part> parts) {
+    List<Part> parts,
+    Set<String> marks) {
   private static final Set<String> OF_AWS =
       Set.of("cloudwatch", "guardduty", "securityhub", "health", "eventbridge", "sns");
 
@@ -63,6 +68,7 @@ public record Alert(
 
   public Alert {
     parts = List.copyOf(parts);
+    marks = Set.copyOf(marks);
     episodes = List.copyOf(episodes);
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     annotations = Collections.unmodifiableSortedMap(new TreeMap<>(annotations));
@@ -131,7 +137,8 @@ public record Alert(
         annotations,
         link,
         detail,
-        only);
+        only,
+        marks);
   }
 
   /** What triggers see as {@code alert}. A resolved one is shown as it fired, to find its runs. */
@@ -145,5 +152,14 @@ public record Alert(
     tree.put("link", link);
     tree.put("detail", detail);
     return tree;
+  }
+
+  /** Finds the masked and shortened fields in what triggers see. */
+  public Alterations alterationsIn(SortedMap<String, Object> seen) {
+    AlterationLog log = new AlterationLog();
+    var _ = log.during(() -> marks.stream().map(AlterationLog::masked).toList());
+    // The name and the title are shortened only when they are asked for.
+    var _ = log.during(this::asSeenByTriggers);
+    return log.in(seen).from(Alteration.ALERT);
   }
 }

@@ -13,8 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +37,7 @@ final class AlertBuilder {
   private Optional<AlertPlace> atAws = Optional.empty();
   private String link = "";
   private Object detail = Map.of();
+  private final Set<String> marks = new TreeSet<>();
 
   AlertBuilder(String source, String name, String identity, Instant since) {
     this.source = source;
@@ -42,6 +45,9 @@ final class AlertBuilder {
         Bounded.line(Masks.overField(identity), LONGEST_IDENTITY).equals(identity)
             ? identity
             : Json.digestOfText(identity);
+    if (!this.identity.equals(identity)) {
+      marks.add(this.identity);
+    }
     this.since = since;
     this.episodes = List.of(since.toString());
     label("alertname", name);
@@ -78,35 +84,35 @@ final class AlertBuilder {
   /** The first value of a label counts; an empty one is none. */
   AlertBuilder label(String name, String value) {
     if (!value.isEmpty()) {
-      labels.putIfAbsent(name, Masks.overField(value));
+      labels.putIfAbsent(name, masked(value));
     }
     return this;
   }
 
   AlertBuilder labels(Map<String, String> more) {
-    more.forEach((name, value) -> labels.putIfAbsent(name, Masks.overField(value)));
+    more.forEach((name, value) -> labels.putIfAbsent(name, masked(value)));
     return this;
   }
 
   AlertBuilder annotation(String name, String value) {
     if (!value.isEmpty()) {
-      annotations.putIfAbsent(name, Masks.overField(value));
+      annotations.putIfAbsent(name, masked(value));
     }
     return this;
   }
 
   AlertBuilder annotations(Map<String, String> more) {
-    more.forEach((name, value) -> annotations.put(name, Masks.overField(value)));
+    more.forEach((name, value) -> annotations.put(name, masked(value)));
     return this;
   }
 
   AlertBuilder link(String address) {
-    link = Masks.over(address);
+    link = noted(address, Masks.over(address));
     return this;
   }
 
   AlertBuilder detail(PostedJson fields) {
-    detail = fields.masked();
+    detail = fields.value(this::masked);
     return this;
   }
 
@@ -121,6 +127,7 @@ final class AlertBuilder {
     Alert built = other.build();
     Alert placed = built.at(built.place());
     parts.add(new Alert.Part(key, placed.labels(), placed.place()));
+    marks.addAll(other.marks);
     return this;
   }
 
@@ -158,7 +165,19 @@ final class AlertBuilder {
         annotations,
         link,
         detail,
-        parts);
+        parts,
+        marks);
+  }
+
+  private String masked(String value) {
+    return noted(value, Masks.overField(value));
+  }
+
+  private String noted(String real, String shown) {
+    if (!shown.equals(real)) {
+      marks.add(Masks.MARK);
+    }
+    return shown;
   }
 
   /** A name alone could be taken for that of a cluster in another account. */

@@ -52,13 +52,17 @@ final class GenericSource implements AlertSource {
     Bindings bindings = Bindings.of(Map.of("body", body.value(), "headers", headers));
     PostedJson list = body;
     if (mapping.containsKey("each")) {
-      list = json(evaluate(mapping.get("each"), bindings).orElse(""), "mapping/each");
+      list =
+          json(Values.toJson(evaluate(mapping.get("each"), bindings).orElse("")), "mapping/each");
       if (!list.node().isArray()) {
         throw list.unexpected("", "[…]");
       }
     }
     AlertBatch.Gathering alerts = new AlertBatch.Gathering();
-    for (PostedJson item : list.node().isArray() ? list.items("") : List.of(body)) {
+    for (PostedJson item :
+        list.node().isArray()
+            ? list.items("").stream().filter(it -> it.has("")).toList()
+            : List.of(body)) {
       alerts.add(() ->
           mapping.isEmpty()
               ? cloudEvent(post, headers, item)

@@ -181,6 +181,14 @@ public final class Visitor {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
+  /** Fills in the form of a runbook, and returns the page with its plan. */
+  public Seen plan(String runbook, Map<String, String> typed) {
+    Form form = get("/console/runbooks/" + runbook).form("plan");
+    Map<String, String> fields = new TreeMap<>(form.fields());
+    fields.putAll(typed);
+    return post(new Form(form.action(), fields));
+  }
+
   /** Approves the open request of a run, and returns the page that has shown it. */
   public Seen approve(String run) {
     Seen page = get(ConsoleLinks.runPath(run));

@@ -185,6 +185,7 @@ final class ActionResults {
 
   /** Reduces the result to the values under {@code keep}. */
   private void keep(Node node, StepMemory step, ActionAnswer answer) {
+    run.altered.received(answer.output());
     Step.Action action = node.action();
     if (action.keep().isEmpty() || answer.kept()) {
       run.altered.answered(node, answer.alterations());

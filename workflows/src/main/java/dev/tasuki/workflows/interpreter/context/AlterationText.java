@@ -20,9 +20,14 @@ final class AlterationText {
   }
 
   private static Text cause(Alteration alteration) {
-    String step = alteration.step().orElseThrow();
+    String step = alteration.step().orElse("");
     String field = Run.cut(alteration.field(), 100);
+    if (alteration.isOfAlert()) {
+      return Text.of("altered.alert", field);
+    }
     return switch (alteration.kind()) {
+      case WITHOUT_NULLS -> Text.of("altered.without-nulls", field);
+      case ROUNDED -> Text.of("altered.rounded", field);
       case MASKED -> Text.of("altered.masked", field, step);
       case SHORTENED -> Text.of("altered.shortened", field, step);
       case RE_ENCODED -> Text.of("altered.re-encoded", field, step);
@@ -31,6 +36,9 @@ final class AlterationText {
   }
 
   private static Text advice(Alteration alteration) {
+    if (alteration.isOfAlert()) {
+      return Text.of("altered.use-start");
+    }
     if (alteration.field().matches("stdout|stderr")) {
       return Text.of("altered.use-output");
     }
@@ -38,6 +46,8 @@ final class AlterationText {
       case MASKED -> Text.of("altered.use-reference");
       case SHORTENED, RE_ENCODED -> Text.of("altered.use-fields");
       case INCOMPLETE -> Text.of("altered.use-limit");
+      case WITHOUT_NULLS -> Text.of("altered.use-whole-list");
+      case ROUNDED -> Text.of("altered.use-whole-number");
     };
   }
 }

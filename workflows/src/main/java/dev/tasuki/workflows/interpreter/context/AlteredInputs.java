@@ -40,7 +40,7 @@ public final class AlteredInputs {
    * @throws RunbookException {@code VALUE_ALTERED}
    */
   public void checkAction(Node node) {
-    if (!run.memory.hasAltered || node.role == Node.Role.INVERSE) {
+    if (!run.altered.arePossible() || node.role == Node.Role.INVERSE) {
       return;
     }
     if (!run.tree.changes(node)) {
@@ -80,7 +80,7 @@ public final class AlteredInputs {
 
   /** Looks through steps that are still to come, in their order, and through their cleanup. */
   public Optional<Refused> among(List<Node> steps) {
-    if (!run.memory.hasAltered) {
+    if (!run.altered.arePossible()) {
       return Optional.empty();
     }
     List<Node> cleanup =

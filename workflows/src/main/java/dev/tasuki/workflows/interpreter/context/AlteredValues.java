@@ -2,6 +2,7 @@ package dev.tasuki.workflows.interpreter.context;
 
 import static dev.tasuki.values.altered.Alterations.NONE;
 
+import com.google.common.base.Suppliers;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.AlterationTracer;
 import dev.tasuki.runbook.expression.Bindings;
@@ -9,6 +10,7 @@ import dev.tasuki.runbook.expression.Reference;
 import dev.tasuki.runbook.expression.References;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.values.altered.Approximations;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.ArrayList;
@@ -32,9 +34,28 @@ public final class AlteredValues {
   /** For steps that have not begun, the alterations that are already certain, by path. */
   private final Map<String, Alterations> foreseen = new TreeMap<>();
 
+  private final Supplier<Boolean> parsesJson;
+
   AlteredValues(Run run, boolean ahead) {
     this.run = run;
     this.ahead = ahead;
+    this.parsesJson =
+        Suppliers.memoize(() -> AlterationTracer.parsesJson(run.runbook.definition()));
+  }
+
+  /** Whether anything in the run can be altered. Most runs need no tracing at all. */
+  boolean arePossible() {
+    return run.memory.hasAltered || isApproximable();
+  }
+
+  private boolean isApproximable() {
+    return run.memory.follows(RuleChange.VALUES_STAY_EXACT)
+        && (run.memory.hasApproximable || run.altered.parsesJson.get());
+  }
+
+  /** Takes note of the JSON of a result, which later expressions may compute with. */
+  public void received(Object json) {
+    run.memory.hasApproximable |= Approximations.arePossibleIn(json);
   }
 
   /** Traces an expression of a step, or a JSON tree of its expressions and templates. */
@@ -51,9 +72,11 @@ public final class AlteredValues {
   }
 
   private Alterations trace(Object tree, Alterations variables, Supplier<Bindings> bindings) {
-    return variables.none()
+    return variables.none() && !isApproximable()
         ? NONE
-        : new AlterationTracer(bindings.get(), variables, ahead).of(tree).bounded();
+        : new AlterationTracer(bindings.get(), variables, ahead, isApproximable())
+            .of(tree)
+            .bounded();
   }
 
   /** Records the alterations of an action's result. A read passes on those of its inputs. */
@@ -77,7 +100,7 @@ public final class AlteredValues {
   }
 
   private Alterations variables(Frame frame, Predicate<Node> visible, Object tree) {
-    if (!run.memory.hasAltered) {
+    if (!arePossible()) {
       return NONE;
     }
     List<Frame> frames = new ArrayList<>();

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Relates the steps under an {@code undo} to the inputs that responders have replaced in its
@@ -123,8 +124,9 @@ public record ReplacedInputs(Run run, Node change) {
     return change.action().with().getOrDefault(name, List.of());
   }
 
-  private static Stream<Object> values(Object tree) {
+  private static Stream<Object> values(@Nullable Object tree) {
     return switch (tree) {
+      case null -> Stream.empty();
       case Map<?, ?> entries -> entries.values().stream().flatMap(ReplacedInputs::values);
       case List<?> items -> items.stream().flatMap(ReplacedInputs::values);
       default -> Stream.of(tree);

@@ -20,6 +20,8 @@ import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
+import dev.tasuki.values.type.ValueType;
+import dev.tasuki.values.type.Values;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.ArrayList;
@@ -104,11 +106,14 @@ public final class StepBindings {
     reader
         .origin
         .filter(_ -> reader.role == Node.Role.UNDO)
-        .ifPresent(origin -> variables.put("input", run.step(origin).inputs.values()));
+        .ifPresent(origin ->
+            variables.put(
+                "input", Values.fromJson(run.step(origin).inputs.values(), new ValueType.Dyn())));
     return new Bindings(
         variables,
         run.memory.follows(RuleChange.OPTIONALS_COUNT_AS_VALUES),
-        run.memory.follows(RuleChange.CONVERSIONS_TRIM_TEXT));
+        run.memory.follows(RuleChange.CONVERSIONS_TRIM_TEXT),
+        run.memory.follows(RuleChange.VALUES_STAY_EXACT));
   }
 
   private record Item(String name, Object value) {}

@@ -142,6 +142,7 @@ public final class UndoValues {
                   answer.kept()
                       ? answer.output()
                       : Kept.write(Values.fromJson(answer.output(), run.facts(change).output()))));
+      run.altered.received(answer.output());
       run.altered.answered(change, answer.alterations());
     }
   }

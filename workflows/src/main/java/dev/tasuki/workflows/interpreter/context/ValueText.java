@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -37,6 +38,7 @@ public final class ValueText {
               .orElse("");
       case List<?> parts ->
           parts.stream()
+              .filter(Objects::nonNull)
               .map(ValueText::nameOf)
               .filter(name -> !name.isEmpty())
               .collect(Collectors.joining(","));

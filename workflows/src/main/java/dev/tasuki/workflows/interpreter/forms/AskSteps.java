@@ -28,6 +28,7 @@ import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -119,7 +120,7 @@ final class AskSteps {
         throw new RunbookException(
             RunbookError.EXPRESSION_INVALID, Text.of("form.choices-not-list", parameter.name()));
       }
-      choices = List.copyOf(list);
+      choices = list.stream().filter(Objects::nonNull).map(Object.class::cast).toList();
     }
     return parameter.withValues(preset, choices);
   }
@@ -164,6 +165,7 @@ final class AskSteps {
       value.put("at", run.now);
     }
     run.step(node).result.keep(Kept.write(value));
+
     SortedMap<String, Alterations> altered = new TreeMap<>();
     for (int i = 0; i < form.fields.size(); i++) {
       Parameter shown = form.fields.get(i);

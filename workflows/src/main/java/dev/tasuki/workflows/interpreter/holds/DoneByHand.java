@@ -162,6 +162,7 @@ final class DoneByHand {
             .reduce(Alterations.NONE, Alterations::and));
     if (node.action().keep().isEmpty()) {
       filled.putAll(answer.typed(command.fields()));
+      run.altered.received(filled);
       run.undoValues.entered(node, filled);
       if (!command.fields().isEmpty()) {
         // This marker lists absent fields by position, so it does not fit the changed result.
@@ -175,5 +176,6 @@ final class DoneByHand {
         .forEach((name, json) -> filled.put(name, Values.fromJson(json, answer.type(name))));
     step.result.answer(new TreeMap<>());
     step.result.keep(Kept.write(filled));
+    run.altered.received(Kept.write(filled));
   }
 }

@@ -176,7 +176,9 @@ public enum RuleChange {
   /** An empty loop asks nobody, and a result names empty loops and the items that were left out. */
   LOOPS_SAY_WHAT_THEY_COVER(11),
   /** Before, a run kept every result and ended with any outputs, whatever they weighed. */
-  SIZE_IS_LIMITED(11);
+  SIZE_IS_LIMITED(11),
+  /** Before, nulls were dropped, and large numbers were rounded or wrapped. */
+  VALUES_STAY_EXACT(11);
 
   /** The change id under which a history records the rules of its run. */
   public static final String MARKER = "tasuki-semantics";

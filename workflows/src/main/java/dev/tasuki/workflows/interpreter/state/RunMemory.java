@@ -51,6 +51,10 @@ public final class RunMemory {
   /** Whether any altered value has entered the run. Until then, none has to be traced. */
   public boolean hasAltered;
 
+  /** Whether a result has had a large number, or a list with a null. */
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  public boolean hasApproximable;
+
   /** The run's outputs, encoded by {@link Kept}. */
   public Optional<Object> outputs = Optional.empty();
 
@@ -291,7 +295,10 @@ public final class RunMemory {
     public boolean queued;
   }
 
-  /** Creates a child run's memory. Its parameters are the inputs of the root, at the empty path. */
+  /**
+   * Creates the memory of a child run or an alert's run. Its parameters are the inputs of the root,
+   * at the empty path.
+   */
   public static RunMemory withAlteredParameters(Alterations parameters) {
     RunMemory memory = new RunMemory();
     memory.steps.computeIfAbsent("", _ -> new StepMemory()).inputs.markAltered(parameters);

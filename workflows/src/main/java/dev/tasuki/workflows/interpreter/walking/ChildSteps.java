@@ -153,6 +153,7 @@ final class ChildSteps {
             ? Stream.concat(memory.child.left().stream(), end.left().stream()).distinct().toList()
             : end.left(),
         end.caveat().equals(Optional.of(RunState.INCOMPLETE)));
+    run.altered.received(end.outputs());
     run.altered.answered(node, end.alteredOutputs());
     if (memory.child.left().isEmpty()) {
       memory.tries.forget();

@@ -2,8 +2,8 @@ package dev.tasuki.values.yaml.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.BigIntegerNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -11,8 +11,12 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.base.CharMatcher;
+import dev.tasuki.values.json.ExactNumbers;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.yaml.YamlSettings;
 import dev.tasuki.values.yaml.edit.SourceNode.Child;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -40,9 +44,9 @@ public final class SourceParser {
   public static final int DEEPEST = 40;
 
   private static final Pattern BEFORE_DASH = Pattern.compile("(?:\\s++|#.*+|[&!]\\S*+)*+(?=-)");
-  private static final Pattern INTEGER = Pattern.compile("-?(0|[1-9][0-9]{0,17})");
+  private static final Pattern INTEGER = Pattern.compile("-?(0|[1-9][0-9]{0,99})");
   private static final Pattern DECIMAL =
-      Pattern.compile("-?[0-9]{1,18}\\.[0-9]+([eE][-+]?[0-9]{1,2})?");
+      Pattern.compile("-?[0-9]{1,100}\\.[0-9]+([eE][-+]?[0-9]{1,2})?");
 
   private final String text;
   private final boolean strict;
@@ -143,10 +147,13 @@ public final class SourceParser {
 
   private static JsonNode typed(String plain) {
     if (INTEGER.matcher(plain).matches()) {
-      return LongNode.valueOf(Long.parseLong(plain));
+      BigInteger whole = new BigInteger(plain);
+      return ExactNumbers.whole(whole) instanceof Long small
+          ? LongNode.valueOf(small)
+          : BigIntegerNode.valueOf(whole);
     }
     if (DECIMAL.matcher(plain).matches()) {
-      return DoubleNode.valueOf(Double.parseDouble(plain));
+      return Json.mapper().getNodeFactory().numberNode(new BigDecimal(plain));
     }
     return switch (plain) {
       case "true", "True", "TRUE" -> BooleanNode.TRUE;

@@ -318,12 +318,13 @@ final class HttpRequestHandlerTest {
   }
 
   @Test
-  void anAnswerLosesItsCredentialsAndItsNulls() {
+  void anAnswerLosesItsCredentialsAndKeepsItsNullsAndDigits() {
     String echo = "{'echo':'%s','password':'hunter2','gone':null,'ids':[1,null,%s]}";
     answer(200, echo.formatted(on.played.token(), "9".repeat(20)));
-    assertThat(send("GET", Map.of()).body())
+    assertThat(Json.write(send("GET", Map.of()).body()).replace('"', '\''))
         .isEqualTo(
-            Map.of("echo", "[secret]", "password", "(hidden)", "ids", List.of(1L, "9".repeat(20))));
+            "{'echo':'[secret]','gone':null,'ids':[1,null,%s],'password':'(hidden)'}"
+                .formatted("9".repeat(20)));
     answer(500, echo.formatted(on.played.token(), 2));
     assertThatThrownBy(() -> send("GET", Map.of()))
         .hasMessageContaining("[secret]")
