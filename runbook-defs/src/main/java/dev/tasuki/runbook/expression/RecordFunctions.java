@@ -67,7 +67,7 @@ final class RecordFunctions {
    */
   private static Object compact(Object value, List<?> names) {
     if (value instanceof Map<?, ?> fields) {
-      SortedMap<String, Object> kept = new TreeMap<>();
+      SortedMap<String, @Nullable Object> kept = new TreeMap<>();
       fields.forEach((name, field) -> kept.put(name.toString(), compact(field, names)));
       kept.entrySet()
           .removeIf(field -> names.contains(field.getKey()) || isEmpty(field.getValue()));
@@ -78,10 +78,10 @@ final class RecordFunctions {
         : value;
   }
 
-  private static boolean isEmpty(Object value) {
+  private static boolean isEmpty(@Nullable Object value) {
     return value instanceof List<?> items
         ? ListWithNulls.all(items).isEmpty()
-        : List.of("", Map.of(), Instant.EPOCH).contains(value);
+        : value == null || List.of("", Map.of(), Instant.EPOCH).contains(value);
   }
 
   /**

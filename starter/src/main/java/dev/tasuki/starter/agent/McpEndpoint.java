@@ -47,7 +47,8 @@ final class McpEndpoint {
   private static final Logger LOG = LoggerFactory.getLogger(McpEndpoint.class);
   private static final String AGENT = "agent";
 
-  private final McpJsonMapper json = new JacksonMcpJsonMapper(ExactNumbers.mapper(new JsonFactory()).build());
+  private final McpJsonMapper json =
+      new JacksonMcpJsonMapper(ExactNumbers.mapper(new JsonFactory()).build());
   private final CompletableFuture<McpStatelessServerHandler> server = new CompletableFuture<>();
   private final Transport transport = new Transport();
   private final AgentTools tools;

@@ -2,10 +2,11 @@ package dev.tasuki.values.altered;
 
 import dev.tasuki.values.altered.Alteration.Kind;
 import dev.tasuki.values.json.ExactNumbers;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,21 +15,21 @@ import org.jspecify.annotations.Nullable;
  * nearest double.
  */
 public final class Approximations {
-  private static final ScopedValue<AtomicReference<Kind>> FIRST = ScopedValue.newInstance();
+  private static final ScopedValue<Set<Kind>> REPORTED = ScopedValue.newInstance();
 
   private Approximations() {}
 
-  /** Runs an evaluation, and returns its first approximation. */
+  /** Runs an evaluation, and returns one of its approximations. */
   public static Optional<Kind> in(Runnable evaluation) {
-    AtomicReference<Kind> first = new AtomicReference<>();
-    ScopedValue.where(FIRST, first).run(evaluation);
-    return Optional.ofNullable(first.get());
+    Set<Kind> reported = EnumSet.noneOf(Kind.class);
+    ScopedValue.where(REPORTED, reported).run(evaluation);
+    return reported.stream().findFirst();
   }
 
   /** Outside {@link #in}, a report is ignored. */
   public static void report(Kind kind) {
-    if (FIRST.isBound()) {
-      FIRST.get().compareAndSet(null, kind);
+    if (REPORTED.isBound()) {
+      REPORTED.get().add(kind);
     }
   }
 

@@ -74,7 +74,7 @@ public final class AbsentFields {
         }
         field.setValue(restore(field.getValue()));
       }
-      return CompletedRecord.of(fields, absent);
+      return CompletedRecord.of(CompletedRecord.each(fields, field -> field), absent);
     }
     if (json instanceof List<?> items) {
       List<Object> restored = new ArrayList<>(items);

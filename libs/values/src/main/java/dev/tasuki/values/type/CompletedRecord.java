@@ -37,7 +37,7 @@ public final class CompletedRecord extends ForwardingSortedMap<String, Object> {
     SortedMap<String, Object> fixed = Collections.unmodifiableSortedMap(fields);
     return absent.isEmpty() && !fields.containsValue(null)
         ? fixed
-        : new CompletedRecord(fixed, absent);
+        : new CompletedRecord(fields, absent);
   }
 
   /** Converts the fields of any record, and keeps those that are null. */

@@ -34,7 +34,7 @@ public final class Kept {
           optional.map(v -> marked(SOME, write(v))).orElseGet(() -> marked(NONE, true));
       case List<?> list -> ListWithNulls.each(list, Kept::write);
       case Map<?, ?> map -> {
-        SortedMap<String, Object> entries = CompletedRecord.each(map, Kept::write);
+        SortedMap<String, Object> entries = new TreeMap<>(CompletedRecord.each(map, Kept::write));
         boolean likeMarked = entries.keySet().stream().anyMatch(name -> name.startsWith(MARK));
         if (likeMarked || CompletedRecord.absentIn(map).isEmpty()) {
           yield likeMarked ? marked(MAP, entries) : entries;

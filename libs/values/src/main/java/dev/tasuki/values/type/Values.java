@@ -69,7 +69,7 @@ public final class Values {
   }
 
   private static Object structure(Map<?, ?> entries, ValueType.Structure structure) {
-    SortedMap<String, Object> values = new TreeMap<>();
+    SortedMap<String, @Nullable Object> values = new TreeMap<>();
     for (ValueType.Field field : structure.fields()) {
       Object value = entries.get(field.name());
       if (value != null) {

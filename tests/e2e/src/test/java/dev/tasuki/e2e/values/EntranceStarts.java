@@ -110,8 +110,9 @@ record EntranceStarts(ValuesSandbox here, WorkflowClient temporal) {
         """
         { "jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": { "name": "propose", "arguments":
           { "runbook": "pass-on", "target": "prod-a", "reason": "test", "wait_seconds": 0, "parameters": %s } } }
-        """;
-    return sandbox().api().post("/api/v1/mcp", ValuesSandbox.AGENT, call.formatted(given)).body();
+        """
+            .formatted(given);
+    return sandbox().api().post("/api/v1/mcp", ValuesSandbox.AGENT, call).body();
   }
 
   private String inConsole(ObjectNode given) {

@@ -66,7 +66,7 @@ final class GivenValues {
   private final Random random;
 
   GivenValues(Entrance entrance) {
-    random = new Random(SEED * Entrance.values().length + entrance.ordinal());
+    random = new Random(SEED + entrance.name().hashCode());
   }
 
   ObjectNode parameters() {
