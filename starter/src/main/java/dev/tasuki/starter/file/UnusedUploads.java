@@ -3,7 +3,6 @@ package dev.tasuki.starter.file;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.file.FileHolder;
-import dev.tasuki.values.type.FileReference;
 import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;

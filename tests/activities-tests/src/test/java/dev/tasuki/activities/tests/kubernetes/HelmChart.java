@@ -1,12 +1,11 @@
 package dev.tasuki.activities.tests.kubernetes;
 
-import java.util.regex.Pattern;
-import java.nio.file.Files;
-import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.harness.TestTools;
 import dev.tasuki.processes.ProgramOutput;
+import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.sandbox.tools.NeededTool;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
