@@ -133,6 +133,7 @@ record UserSshShell(UserSsh ssh, SshHop host, Path sockets) implements RemoteShe
     hop.keyAlias().ifPresent(name -> command.add("-oHostKeyAlias=" + name));
     // With the address fixed, the "Match host" that names a key may no longer apply.
     hop.identityFiles().forEach(file -> command.add("-oIdentityFile=\"" + file + "\""));
+    hop.settings().forEach(setting -> command.add("-o" + setting));
     return command;
   }
 

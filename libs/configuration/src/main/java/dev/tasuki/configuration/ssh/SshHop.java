@@ -9,6 +9,8 @@ import java.util.Optional;
  * @param alias as it is typed after {@code ssh}, without a user or a port
  * @param keyAlias its name in the known hosts, if that is not its address
  * @param identityFiles as the configuration writes them
+ * @param settings those that the configuration gives the alias but not its address, as {@code -o}
+ *     takes them
  * @param jump the server through which it is reached
  */
 public record SshHop(
@@ -18,9 +20,11 @@ public record SshHop(
     int port,
     Optional<String> keyAlias,
     List<String> identityFiles,
+    List<String> settings,
     Optional<SshHop> jump) {
   public SshHop {
     identityFiles = List.copyOf(identityFiles);
+    settings = List.copyOf(settings);
   }
 
   /** The address and the port, as approvers see them. */

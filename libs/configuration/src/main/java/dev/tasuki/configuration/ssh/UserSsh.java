@@ -21,12 +21,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +45,9 @@ public final class UserSsh {
 
   /** With these, "ssh HOST" may end elsewhere than the approval shows. */
   private static final List<String> REFUSED = List.of("ProxyCommand", "RemoteCommand");
+
+  private static final Pattern SET_BY_THE_LOGIN =
+      Pattern.compile("control.*|proxy.*|.*forward|user|port|identityfile");
 
   private final Map<String, String> environment;
 
@@ -126,7 +131,33 @@ public final class UserSsh {
         Integer.parseInt(answer.all("Port").getFirst()),
         answer.find("HostKeyAlias"),
         answer.all("IdentityFile"),
+        lostWithTheAddress(options, alias, answer),
         jump);
+  }
+
+  /** A login fixes the address, and a {@code Match host} for the alias then no longer applies. */
+  private List<String> lostWithTheAddress(List<String> options, String alias, Answer answer) {
+    String address = "-oHostName=" + answer.all("HostName").getFirst().replace("%", "%%");
+    Set<String> kept =
+        ask(Stream.concat(options.stream(), Stream.of(address)).toList(), alias)
+            .stdout()
+            .lines()
+            .collect(Collectors.toSet());
+    return answer
+        .stdout()
+        .lines()
+        .filter(line -> !kept.contains(line))
+        .map(line -> line.split(" ", 2))
+        .filter(words -> words.length == 2 && !SET_BY_THE_LOGIN.matcher(words[0]).matches())
+        .map(words -> words[0] + "=" + quoted(words[0], words[1]))
+        .toList();
+  }
+
+  /** ssh prints paths without their quotes, and several of them in one line. */
+  private static String quoted(String keyword, String value) {
+    return keyword.matches(".*(file|agent|provider)")
+        ? '"' + value.replaceAll(" (?=[/~])", "\" \"") + '"'
+        : value;
   }
 
   /** The digest of all the files that make up the configuration. */

@@ -135,6 +135,18 @@ final class UserSshPlacesIT {
   }
 
   @Test
+  void whatMatchHostGivesTheAliasStillHoldsWithTheAddressFixed() throws IOException {
+    Path known = Files.move(home.resolve(".ssh/known hosts"), home.resolve(".ssh/other hosts"));
+    Path agent = Files.createSymbolicLink(home.resolve("an agent"), folder.resolve("agent"));
+    configure(
+        "Match host app,gate\n UserKnownHostsFile \"%s\" /nowhere\n IdentityAgent \"%s\""
+            .formatted(known, agent));
+    places = new UserSshPlaces(Map.of("HOME", home.toString(), "PATH", System.getenv("PATH")));
+
+    assertThat(run(open("app", true), "id -un")).isEqualTo("deploy\n");
+  }
+
+  @Test
   void aScriptIsFollowedWhereItBeganAndNothingFurtherGoesToAnotherMachine() throws IOException {
     ScriptPlace place = open("app", true);
     Reservation reservation = place.reserve("moving", LONG);
