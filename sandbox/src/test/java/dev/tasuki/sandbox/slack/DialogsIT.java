@@ -129,7 +129,7 @@ class DialogsIT {
                         "speed",
                         "slow",
                         "notes",
-                        List.of("a, b", "c"))),
+                        List.of("a", "b", "c"))),
                 Optional.of("execute"),
                 Optional.of("決済障害"),
                 Optional.of(Views.DIGEST)));
