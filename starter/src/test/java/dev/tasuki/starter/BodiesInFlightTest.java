@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,13 +17,13 @@ final class BodiesInFlightTest {
 
   /** Sends the head of an upload, and a first part of its body. */
   private Socket begin(String name) throws IOException {
-    Socket socket = new Socket("127.0.0.1", starter.configuration().starter().port());
+    Socket socket =
+        new Socket(InetAddress.getLoopbackAddress(), starter.configuration().starter().port());
     socket.setSoTimeout(60_000);
     String head =
-        "POST /api/v1/files?name=%s HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\nContent-Length: %d\r\n\r\nx";
-    socket
-        .getOutputStream()
-        .write(head.formatted(name, StarterFixture.ALICE, BYTES).getBytes(US_ASCII));
+        "POST /api/v1/files?name=%s HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\nContent-Length: %d\r\n\r\nx"
+            .formatted(name, StarterFixture.ALICE, BYTES);
+    socket.getOutputStream().write(head.getBytes(US_ASCII));
     return socket;
   }
 
