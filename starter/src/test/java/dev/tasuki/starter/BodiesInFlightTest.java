@@ -16,13 +16,13 @@ final class BodiesInFlightTest {
   @AutoClose private final StarterFixture starter = StarterFixture.withoutWorker();
 
   /** Sends the head of an upload, and a first part of its body. */
-  private Socket begin(String name) throws IOException {
+  private Socket begin(String name, int bytes) throws IOException {
     Socket socket =
         new Socket(InetAddress.getLoopbackAddress(), starter.configuration().starter().port());
     socket.setSoTimeout(60_000);
     String head =
         "POST /api/v1/files?name=%s HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\nContent-Length: %d\r\n\r\nx"
-            .formatted(name, StarterFixture.ALICE, BYTES);
+            .formatted(name, StarterFixture.ALICE, bytes);
     socket.getOutputStream().write(head.getBytes(US_ASCII));
     return socket;
   }
@@ -35,19 +35,29 @@ final class BodiesInFlightTest {
   void slowUploadsHoldUpNoSmallRequestAndGiveTheirRoomBackWhenTheyBreakOff() throws IOException {
     List<Socket> slow = new ArrayList<>();
     try {
-      for (int i = 0; i < 150; i++) {
-        slow.add(begin("slow-" + i));
+      for (int i = 0; i < 3; i++) {
+        slow.add(begin("slow-" + i, BYTES));
+      }
+      assertAWholeUploadIsTaken();
+      Socket oneByteMore = begin("one-byte-more", BYTES + 1);
+      slow.add(oneByteMore);
+      while (slow.size() < 150) {
+        slow.add(begin("slow-" + slow.size(), BYTES));
       }
       assertThat(starter.post("/api/v1/files?name=small", StarterFixture.ALICE, "a,b").statusCode())
           .isEqualTo(200);
-      assertThat(status(slow.getLast())).isEqualTo("HTTP/1.1 429");
+      assertThat(status(oneByteMore)).isEqualTo("HTTP/1.1 429");
     } finally {
       for (Socket socket : slow) {
         socket.close();
       }
     }
 
-    try (Socket whole = begin("whole")) {
+    assertAWholeUploadIsTaken();
+  }
+
+  private void assertAWholeUploadIsTaken() throws IOException {
+    try (Socket whole = begin("whole", BYTES)) {
       whole.getOutputStream().write(new byte[BYTES - 1]);
       assertThat(status(whole)).isEqualTo("HTTP/1.1 200");
     }
