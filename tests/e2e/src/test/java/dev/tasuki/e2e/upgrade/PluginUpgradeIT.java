@@ -1,5 +1,6 @@
 package dev.tasuki.e2e.upgrade;
 
+import java.time.Instant;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -30,6 +31,7 @@ final class PluginUpgradeIT {
         TeamServers team = new TeamServers(folder.resolve("team"), sandbox, Map.of())) {
       team.makeKeys(release);
       team.addToKeys(flags.settings() + "shipped: []\n");
+      team.setUp(Instant.EPOCH);
       PluginRuns.install(team, release, folder.resolve("example"));
       ChildProcess worker = team.worker("killed-worker");
       var _ = team.starter("starter");
