@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.e2e.Recovery;
-import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
@@ -35,7 +34,7 @@ record ExampleRuns(Sandbox sandbox) {
   void configure(UnaryOperator<String> withAddresses, String... runners) throws IOException {
     secret("db-admin", ADMIN_PASSWORD);
     secret("github", "unused");
-    secret("history", HistoryKey.newText());
+
     ObjectNode examples =
         tree(
             withAddresses
@@ -49,8 +48,7 @@ record ExampleRuns(Sandbox sandbox) {
     all.withArray("/people/groups/" + DemoPerson.ON_CALL).add(DemoPerson.JIRO);
     all.set("runners", examples.withObject("/runners").retain(List.of(runners)));
     all.withObject("/systems").setAll(examples.withObject("/systems"));
-    all.withObject("/keys")
-        .set("history", tree("{ current: one, known: [{ id: one, key: 'file:history' }] }"));
+
     // By its first line the folder is known as a sandbox's.
     sandbox.configure(
         _ -> usual.lines().findFirst().orElseThrow() + "\n" + YamlWriter.write(Json.tree(all)));
