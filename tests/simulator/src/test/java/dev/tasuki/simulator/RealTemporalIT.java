@@ -157,6 +157,7 @@ final class RealTemporalIT {
         view.changes().forEach(it -> lines.add(it.path() + " " + it.certain() + " " + it.undo()));
       }
     }
-    return lines;
+    // The number of a click also counts refused commands, and how many there are depends on timing.
+    return lines.stream().map(it -> it.replaceAll("typed-click-\\d+", "typed")).toList();
   }
 }
