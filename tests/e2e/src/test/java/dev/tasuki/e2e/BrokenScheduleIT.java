@@ -66,10 +66,13 @@ final class BrokenScheduleIT {
     }
   }
 
+  /** Temporal may refuse questions about a schedule that it has only just made. */
   private static List<ScheduleSummary> schedules(Sandbox sandbox) {
-    return List.of(
-        Json.read(
-            sandbox.api().get("/api/v1/schedules", sandbox.person(DemoPerson.HANAKO)).body(),
-            ScheduleSummary[].class));
+    String body =
+        await(
+                () -> sandbox.api().get("/api/v1/schedules", sandbox.person(DemoPerson.HANAKO)),
+                answer -> answer.status() != 503)
+            .body();
+    return List.of(Json.read(body, ScheduleSummary[].class));
   }
 }

@@ -498,7 +498,7 @@ final class ConsoleIT {
         .contains("There are no freezes");
     taro.submit(
         taro.get(STATUS).form("freezes declare").with("name", "sale", "reason", "Extended"));
-    assertThat(hanako.submit(stale).text()).contains("declared anew");
+    assertThat(hanako.post(stale).text()).contains("declared anew");
     assertThat(taro.submit(taro.get(STATUS).form("freezes lift")).text())
         .contains("There are no freezes");
   }
