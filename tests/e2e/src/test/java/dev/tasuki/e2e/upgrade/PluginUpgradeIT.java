@@ -1,6 +1,5 @@
 package dev.tasuki.e2e.upgrade;
 
-import java.time.Instant;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -8,6 +7,7 @@ import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.OnlyInLongSuite;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
