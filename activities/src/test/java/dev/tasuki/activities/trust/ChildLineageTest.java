@@ -22,9 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** Runs in runs: a child is believed for what its parent, and theirs, were started with. */
 class ChildLineageTest {
-  private static final ExecutionStart.Parent PARENT =
-      new ExecutionStart.Parent(Forgery.RUN, "run-1");
-
   private static Forgery child() {
     Forgery run = new Forgery().begun();
     run.runbook = Forgery.CHILD;
@@ -32,12 +29,16 @@ class ChildLineageTest {
   }
 
   private static Forgery child(Forgery run, StartRecord start) {
+    return child(run, start, Forgery.RUN);
+  }
+
+  private static Forgery child(Forgery run, StartRecord start, String parent) {
     run.start = start;
     run.signed = Signed.unsigned(start);
-    run.put(run.beginning(Optional.of(PARENT)));
+    run.put(run.beginning(Optional.of(new ExecutionStart.Parent(parent, "run-1"))));
     run.orders.put(
-        Forgery.RUN + " run-1 " + start.workflowId(),
-        new ChildOrder("drain-only", Json.digest(start)));
+        parent + " run-1 " + start.workflowId(),
+        new ChildOrder(run.runbook.definition().id(), Json.digest(start)));
     return run;
   }
 
@@ -172,5 +173,30 @@ class ChildLineageTest {
     run.begun();
     run.runbook = Forgery.CHILD;
     refused(child(run, start()), "the mode is another");
+  }
+
+  @Test
+  void aChildOfARunbookThatItsParentHasNotPinnedIsRefused() {
+    Forgery run = new Forgery().begun();
+    refused(
+        child(run, Forgery.start(Forgery.RUN + ":act", Forgery.RUNBOOK, Mode.EXECUTE)),
+        "its parent's definition runs no \"node-replace\"");
+  }
+
+  /** Each of these runs has started the next, and the last one makes the call. */
+  private static Forgery nested(int children) {
+    Forgery run = new Forgery().begun();
+    run.runbook = Forgery.CHILD;
+    for (int i = 0; i < children; i++) {
+      String parent = run.start.workflowId();
+      child(run, Forgery.start(parent + ":act", Forgery.CHILD, Mode.EXECUTE), parent);
+    }
+    return run;
+  }
+
+  @Test
+  void childrenAreFollowedUpOnlyToALimitedDepth() {
+    allowed(nested(20));
+    refused(nested(21), "more than 20 runs inside one another");
   }
 }

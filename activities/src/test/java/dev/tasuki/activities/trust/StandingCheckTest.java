@@ -341,7 +341,7 @@ final class StandingCheckTest {
   }
 
   @Test
-  void aUseCoversOnlyItsOwnRequestItsOwnTermsAndItsOwnRevision() {
+  void aUseCoversOnlyItsOwnRequestAndItsOwnTerms() {
     StandingProof proof = claim(false).proof().orElseThrow();
     assertThatThrownBy(() -> change(new StandingProof(proof.request(), List.of())))
         .hasMessageContaining("no valid grant");
@@ -358,18 +358,21 @@ final class StandingCheckTest {
 
     run.deferred.put("more", "${params.more}");
     assertThatThrownBy(() -> change(proof)).hasMessageContaining("current uses");
-    run.deferred.remove("more");
+  }
+
+  @Test
+  void aGrantAfterASuspensionDoesNotReviveAnEarlierUse() {
+    StandingProof proof = claim(false).proof().orElseThrow();
+    assertThat(change(proof)).as("its object is counted, and needs no second count").isNotEmpty();
 
     installation.apply(new StandingEvent.Suspended(request.id(), 1, Text.literal("a run failed")));
-    installation.apply(
-        new StandingEvent.Decided(
-            Forgery.KEYS
-                .signer()
-                .sign(
-                    new GrantRecord(
-                        request.id(), request.digest(), 2, true, Forgery.HANAKO, "", now))));
+    GrantRecord grant =
+        new GrantRecord(request.id(), request.digest(), 2, true, Forgery.HANAKO, "", now);
+    installation.apply(new StandingEvent.Decided(Forgery.KEYS.signer().sign(grant)));
     now = now.plusSeconds(2);
+
     assertThatThrownBy(() -> change(proof)).hasMessageContaining("current uses");
+    assertThat(claim(false).proof()).isEmpty();
   }
 
   @Test

@@ -2,6 +2,9 @@ package dev.tasuki.workflows.interpreter;
 
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.gatedGroup;
+import static dev.tasuki.workflows.interpreter.SampleSteps.choose;
+import static dev.tasuki.workflows.interpreter.SampleSteps.group;
+import static dev.tasuki.workflows.interpreter.SampleSteps.lastly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.Risk;
@@ -46,6 +49,10 @@ final class StandingGateTest {
   }
 
   private static World covered(World world) {
+    return claimed(world.go());
+  }
+
+  private static World claimed(World world) {
     StandingTerms terms =
         new StandingTerms(
             "node-replace",
@@ -65,12 +72,10 @@ final class StandingGateTest {
             Optional.empty());
     StandingRecord request =
         new StandingRecord("sa-1", terms, World.REQUESTER, "", World.BEGIN, Optional.empty());
-    return world
-        .go()
-        .endsWith(
-            ActivityNames.STANDING_CLAIM,
-            new StandingClaim.Verdict(
-                Optional.of(new StandingProof(Signed.unsigned(request), List.of())), List.of()));
+    return world.endsWith(
+        ActivityNames.STANDING_CLAIM,
+        new StandingClaim.Verdict(
+            Optional.of(new StandingProof(Signed.unsigned(request), List.of())), List.of()));
   }
 
   private static void asksBeforeTheNextChange(World world) {
@@ -142,5 +147,14 @@ final class StandingGateTest {
             OnTimeout.HOLD);
     World world = covered(around(form));
     asksBeforeTheNextChange(world.send(world.answer(World.TARO, "confirm", new TreeMap<>())));
+  }
+
+  @Test
+  void aRequestThatHasChangedDuringItsClaimGoesToApprovers() {
+    String isLater = "now > timestamp('%s')".formatted(World.BEGIN);
+    Step withCleanUp = group("more", lastly(action("back", "uncordon")), action("x", "look"));
+    World world = around(choose("which", isLater, withCleanUp, action("y", "look"))).go();
+
+    claimed(world.later(Duration.ofSeconds(1))).hasRan().askedAt("act", 1);
   }
 }
