@@ -194,7 +194,7 @@ final class FollowedBranchIT {
 
   private List<String> journal() throws IOException {
     List<String> lines = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(sandbox.folder().resolve("journal/segments"))) {
+    try (Stream<Path> files = StoredFiles.in(sandbox.folder().resolve("journal/segments"))) {
       for (Path file : files.filter(it -> it.toString().endsWith(".jsonl")).toList()) {
         lines.addAll(Files.readAllLines(file));
       }

@@ -92,11 +92,15 @@ final class Rig implements AutoCloseable {
                 .setTarget("127.0.0.1:" + port)
                 .setRpcTimeout(Duration.ofMinutes(1))
                 .build());
-    this.client = WorkflowClient.newInstance(stubs, clientOptions());
+    this.client = WorkflowClient.newInstance(stubs, readClientOptions());
   }
 
   /** With the history key and the payload store of the workers. */
   WorkflowClientOptions clientOptions() {
+    return client.getOptions();
+  }
+
+  private WorkflowClientOptions readClientOptions() {
     try {
       Files.createDirectories(folder.resolve("evidence"));
       Path file = Files.writeString(folder.resolve("client.yml"), storeAndKeys());

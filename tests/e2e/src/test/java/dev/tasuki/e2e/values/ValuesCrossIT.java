@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.e2e.Cli;
 import dev.tasuki.e2e.Recovery;
+import dev.tasuki.e2e.StoredFiles;
 import dev.tasuki.harness.ssh.SshHosts;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.processes.Await;
@@ -20,7 +21,9 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.StarterApi;
 import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowExecutionDescription;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
@@ -44,7 +47,10 @@ import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +60,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * What reaches a target equals what was given, or the run refuses before it asks. Seeded values
  * cross from every {@link Entrance} to every exit. {@code -Dtasuki.seed=N} gives other values.
  */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ValuesCrossIT {
   private static final Pattern CSV_FIELD =
       Pattern.compile("(?:\"((?:[^\"]++|\"\")*+)\"|([^,\r]*))(,|\r\n)");
@@ -123,22 +130,22 @@ final class ValuesCrossIT {
     awaitRequest(undone);
     approve(undone);
     awaitRequest(run);
-    assertThat(
-            starts
-                .temporal()
-                .fetchHistory(run)
-                .getEvents()
-                .getFirst()
-                .getWorkflowExecutionStartedEventAttributes()
-                .getContinuedExecutionRunId())
-        .as("the execution before this one")
-        .isNotEmpty();
+    // A run shows its request while it still drains for the next execution.
+    assertThat(Await.until(Duration.ofMinutes(3), () -> hasContinued(run)))
+        .as("%s goes on in a new execution", run)
+        .isTrue();
+    awaitRequest(run);
     JsonNode request = GivenValues.read(get("runs/" + run)).findParent("ask");
     approve(run);
     RunView end =
         runs.await(run, "ends", view -> view.state().ended() || !view.open().held().isEmpty());
     assertThat(end.state()).as("%s", end.open().held()).isEqualTo(RunState.DONE);
     return new Crossing(run, request);
+  }
+
+  private static boolean hasContinued(String run) {
+    WorkflowExecutionDescription latest = starts.temporal().newUntypedWorkflowStub(run).describe();
+    return !latest.getExecution().getRunId().equals(latest.getFirstRunId());
   }
 
   private static RunView awaitUser(String run) {
@@ -178,8 +185,13 @@ final class ValuesCrossIT {
                     decision -> here.sandbox.api().decide(run, hanako, decision).status() == 200));
   }
 
+  /** The worker is busy with all runs at once, and may not answer a query in time. */
   private static String get(String path) {
-    return here.sandbox.api().get("/api/v1/" + path, here.sandbox.person(DemoPerson.HANAKO)).body();
+    StarterApi api = here.sandbox.api();
+    return api.insist(
+            Duration.ofMinutes(2),
+            () -> api.get("/api/v1/" + path, here.sandbox.person(DemoPerson.HANAKO)))
+        .body();
   }
 
   /** As {@code uuid(run.id)}. */
@@ -187,8 +199,10 @@ final class ValuesCrossIT {
     return UUID.nameUUIDFromBytes(run.getBytes(UTF_8)).toString();
   }
 
+  /** It comes first, because its runs leave a slow worker no time for the queries of the others. */
   @ParameterizedTest
   @EnumSource
+  @Order(1)
   void everyExitGetsWhatAnEntranceWasGiven(Entrance entrance)
       throws IOException, InterruptedException, ExecutionException {
     Crossing crossing = Objects.requireNonNull(CROSSINGS.get(entrance)).get();
@@ -263,8 +277,8 @@ final class ValuesCrossIT {
 
   /** The body of the HTTP request with this key, as the journal's files have it. */
   private static JsonNode journalled(String key) throws IOException {
-    try (Stream<Path> files = Files.walk(here.sandbox.folder().resolve("journal"))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
+    try (Stream<Path> files = StoredFiles.in(here.sandbox.folder().resolve("journal"))) {
+      for (Path file : files.toList()) {
         for (String line : Files.readAllLines(file)) {
           for (JsonNode input :
               line.contains(key)
