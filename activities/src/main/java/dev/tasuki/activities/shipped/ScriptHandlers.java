@@ -53,7 +53,7 @@ public final class ScriptHandlers {
             new RunnerPlaces(clusters, aws, systems, secrets, machine),
             new ScriptSecrets(secrets, aws, clusters, handed),
             new ScriptRecorder(store, journal, handed, InstantSource.system()),
-            new ScriptFiles(new FileStore(store), journal, InstantSource.system()));
+            new ScriptFiles(new FileStore(store, handed::keys), journal, InstantSource.system()));
     List<ActionHandler<?, ?>> handlers = new ArrayList<>(services.handlers());
     handlers.add(new ListHostsHandler(access::runner, aws));
     return List.copyOf(handlers);

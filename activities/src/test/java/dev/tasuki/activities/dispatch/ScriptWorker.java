@@ -44,7 +44,8 @@ final class ScriptWorker implements AutoCloseable {
 
   ScriptWorker(Path folder, String stateDirectory) {
     credentials.approvers = List.of("hanako");
-    files = new FileStore(Optional.of(new PayloadFolder(folder.resolve("payloads"))));
+    files =
+        new FileStore(Optional.of(new PayloadFolder(folder.resolve("payloads"))), Optional::empty);
     String state = folder.resolve(stateDirectory).toString();
     String yaml =
         """

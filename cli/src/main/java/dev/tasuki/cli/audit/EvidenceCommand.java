@@ -14,8 +14,9 @@ import dev.tasuki.journal.bundle.EvidenceBundle;
 import dev.tasuki.journal.bundle.EvidenceCheck;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.journal.store.PayloadStores;
+import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.runs.payload.PayloadFolder;
-import dev.tasuki.runs.payload.PayloadStore;
+import dev.tasuki.runs.payload.SharedStore;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -74,17 +75,18 @@ public final class EvidenceCommand extends CommandGroup {
 
     private EvidenceBundle bundle(JournalStore journal, Optional<TasukiConfiguration> configuration)
         throws IOException {
-      if (payloads.isPresent() || configuration.isEmpty()) {
-        return gathered(journal, payloads.map(PayloadFolder::new));
+      Optional<SharedStore> folder = payloads.map(PayloadFolder::new);
+      if (configuration.isEmpty()) {
+        return gathered(journal, new FileStore(folder, Optional::empty));
       }
       try (PayloadStores configured =
           PayloadStores.of(configuration.get(), Secrets.of(terminal().environment()))) {
-        return gathered(journal, configured.payloads());
+        return gathered(
+            journal, new FileStore(folder.or(configured::store), configured.files().keys()));
       }
     }
 
-    private EvidenceBundle gathered(JournalStore journal, Optional<PayloadStore> sealed)
-        throws IOException {
+    private EvidenceBundle gathered(JournalStore journal, FileStore sealed) throws IOException {
       return run.matches("(?i)INC-[^:]*|[0-9]+")
           ? EvidenceBundle.ofIncident(wholeIncident(run), journal, sealed)
           : EvidenceBundle.of(run, journal, sealed);

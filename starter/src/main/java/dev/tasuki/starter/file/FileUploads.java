@@ -31,7 +31,7 @@ public final class FileUploads {
   private final Clock clock;
 
   FileUploads(PayloadStores payloads, Allowances allowances, Journal journal, Clock clock) {
-    this.store = new FileStore(payloads.store());
+    this.store = payloads.files();
     this.unused = new UnusedUploads(store, clock);
     this.allowances = allowances;
     this.journal = journal;

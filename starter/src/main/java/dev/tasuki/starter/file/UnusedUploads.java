@@ -57,7 +57,7 @@ record UnusedUploads(FileStore files, InstantSource clock) {
             key(file.written()),
             Integer.toString(content.length),
             Long.toString(clock.instant().plus(KEPT).getEpochSecond()));
-    files.write(FOLDER + "/" + name, content);
+    files.write(FOLDER + "/" + name, files.encrypted(content));
     delete(own.stream().filter(it -> !others.contains(it) && !it.name.equals(name)).toList());
     return file;
   }
@@ -72,6 +72,7 @@ record UnusedUploads(FileStore files, InstantSource clock) {
     for (Upload upload : found) {
       files
           .using(store -> store.read(FOLDER + "/" + upload.name))
+          .map(stored -> files.decrypted(stored, file.digest()))
           .ifPresent(content -> files.put(file.name(), content, FileHolder.uploader(person)));
     }
     delete(found);

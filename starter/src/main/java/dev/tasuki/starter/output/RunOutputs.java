@@ -2,7 +2,6 @@ package dev.tasuki.starter.output;
 
 import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.api.RunPage;
-import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.file.RunFiles;
 import dev.tasuki.starter.run.RunViewers;
@@ -34,7 +33,7 @@ public final class RunOutputs {
 
   /** The files of a run, for a reader who has been given its page. */
   public RunFiles files(RunPage page) {
-    return new RunFiles(new FileStore(payloads.store()), page, of(page));
+    return new RunFiles(payloads.files(), page, of(page));
   }
 
   /** The output, for a reader who has been given the run's page already. */

@@ -2,14 +2,17 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.bundle.EvidenceBundle;
 import dev.tasuki.journal.chain.JournalRow;
 import dev.tasuki.journal.chain.JournalSearch;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.journal.chain.ReadAhead;
 import dev.tasuki.journal.store.JournalFolder;
-import dev.tasuki.runs.payload.PayloadFolder;
-import dev.tasuki.runs.payload.PayloadStore;
+import dev.tasuki.journal.store.PayloadStores;
+import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
@@ -80,8 +83,11 @@ public final class SecretSearch {
   /** The files of the journal, and the unpacked bundle of every run. */
   private static Map<String, String> journal(Sandbox sandbox) throws IOException {
     JournalStore store = new JournalFolder(sandbox.folder().resolve("journal"));
-    Optional<PayloadStore> payloads =
-        Optional.of(new PayloadFolder(sandbox.folder().resolve("evidence")));
+    TasukiConfiguration configuration =
+        ConfigurationReader.read(sandbox.configuration(), new TreeMap<>())
+            .configuration()
+            .orElseThrow();
+    FileStore payloads = PayloadStores.of(configuration, Secrets.ofThisProcess()).files();
     Map<String, String> places = new TreeMap<>();
     places.put(
         "journal",

@@ -16,7 +16,6 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.FileReference;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
@@ -25,7 +24,7 @@ import java.util.function.Supplier;
 /** Gives scripts the files of their own run, and keeps those that they return as evidence. */
 public final class ScriptFiles {
   public static final ScriptFiles NONE =
-      new ScriptFiles(new FileStore(Optional.empty()), Journal.NONE, InstantSource.system());
+      new ScriptFiles(FileStore.NONE, Journal.NONE, InstantSource.system());
 
   /** The scripts of a loop would otherwise each hold a file in memory. */
   private static final int AT_ONCE = 8;

@@ -14,11 +14,9 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.protocol.journal.RunEntries;
-import dev.tasuki.runs.payload.PayloadStore;
-import dev.tasuki.runs.payload.PayloadStoreException;
+import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
-import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -27,7 +25,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -57,7 +54,7 @@ public record EvidenceBundle(SortedMap<String, byte[]> parts) {
    *
    * @throws RunbookException {@code RUN_UNKNOWN}
    */
-  public static EvidenceBundle of(String run, JournalStore store, Optional<PayloadStore> payloads)
+  public static EvidenceBundle of(String run, JournalStore store, FileStore payloads)
       throws IOException {
     List<JournalRow> rows =
         run.isEmpty()
@@ -78,8 +75,8 @@ public record EvidenceBundle(SortedMap<String, byte[]> parts) {
    *
    * @throws RunbookException {@code INCIDENT_UNKNOWN}
    */
-  public static EvidenceBundle ofIncident(
-      String id, JournalStore store, Optional<PayloadStore> payloads) throws IOException {
+  public static EvidenceBundle ofIncident(String id, JournalStore store, FileStore payloads)
+      throws IOException {
     IncidentTrail trail = IncidentTrail.of(id, store);
     List<JournalRow> rows = JournalSearch.ofRun("").in(store).filter(trail::has).toList();
     Set<String> tags = trail.runs().stream().map(SignedHead::tagOf).collect(Collectors.toSet());
@@ -94,7 +91,7 @@ public record EvidenceBundle(SortedMap<String, byte[]> parts) {
       List<JournalRow> rows,
       Set<String> tags,
       JournalStore store,
-      Optional<PayloadStore> payloads)
+      FileStore payloads)
       throws IOException {
     Set<Long> untagged =
         rows.stream()
@@ -125,19 +122,11 @@ public record EvidenceBundle(SortedMap<String, byte[]> parts) {
     for (String digest : files(entries)) {
       store
           .read(JournalNames.file(digest))
-          .or(() -> payloads.flatMap(from -> sealed(from, digest)))
+          .or(() -> payloads.find(digest))
           .ifPresent(bytes -> parts.put(JournalNames.file(digest), bytes));
     }
     parts.putAll(EvidencePage.all(subject, entries, EvidencePage.Layout.WITH_OBJECTS));
     return new EvidenceBundle(parts);
-  }
-
-  private static Optional<byte[]> sealed(PayloadStore payloads, String digest) {
-    try {
-      return payloads.get(digest);
-    } catch (PayloadStoreException e) {
-      throw new RunbookException(RunbookError.PAYLOAD_UNREACHABLE, CauseText.message(e), e);
-    }
   }
 
   /** Digests of definitions and sealed answers. */

@@ -1,5 +1,6 @@
 package dev.tasuki.journal.store;
 
+import com.google.common.base.Suppliers;
 import dev.tasuki.configuration.EvidenceSettings;
 import dev.tasuki.configuration.FailoverSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
@@ -7,10 +8,12 @@ import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.PayloadCheckup;
+import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.runs.payload.MovingStore;
 import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.payload.SharedStore;
+import dev.tasuki.runs.signature.HistoryKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -18,13 +21,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Opens the payload store that a tasuki.yml names: a folder, a bucket, both, or none. */
 public final class PayloadStores implements AutoCloseable {
   private final Optional<Path> folder;
   private final Optional<PayloadBucket> bucket;
+  private final Supplier<Optional<HistoryKeys>> keys;
 
-  private PayloadStores(Optional<Path> folder, Optional<PayloadBucket> bucket) {
+  private PayloadStores(
+      Optional<Path> folder, Optional<PayloadBucket> bucket, Supplier<Optional<HistoryKeys>> keys) {
+    this.keys = keys;
     this.folder = folder;
     this.bucket = bucket;
   }
@@ -48,7 +55,8 @@ public final class PayloadStores implements AutoCloseable {
         at.folder(),
         at.s3()
             .map(s3 ->
-                new PayloadBucket(s3, secrets, Outbound.of(configuration.outbound(), secrets))));
+                new PayloadBucket(s3, secrets, Outbound.of(configuration.outbound(), secrets))),
+        Suppliers.memoize(() -> configuration.keys().history().map(it -> it.resolve(secrets))));
   }
 
   /** Absent where none is configured. */
@@ -63,6 +71,11 @@ public final class PayloadStores implements AutoCloseable {
   /** The same, for a caller that needs only payloads. */
   public Optional<PayloadStore> payloads() {
     return store().map(PayloadStore.class::cast);
+  }
+
+  /** The files of runs in that store. */
+  public FileStore files() {
+    return new FileStore(store(), keys);
   }
 
   /** One for each place. */

@@ -14,8 +14,8 @@ import dev.tasuki.protocol.journal.RunEntries;
 import dev.tasuki.protocol.journal.SignedEntries;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
-import dev.tasuki.runs.payload.PayloadMemory;
-import dev.tasuki.runs.payload.PayloadStore;
+import dev.tasuki.runs.file.FileStore;
+import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Person;
@@ -53,7 +53,7 @@ final class EvidenceBundleTest {
 
   EvidenceBundleTest(@TempDir Path folder) throws Exception {
     sample = new SampleJournal(folder);
-    PayloadStore payloads = new PayloadMemory();
+    PayloadFolder payloads = new PayloadFolder(folder.resolve("payloads"));
     String definition = Json.digestOfText("{}");
     StartRecord start =
         new StartRecord(
@@ -80,7 +80,8 @@ final class EvidenceBundleTest {
               .about(RUN + ":child", "cordon"));
       journal.append(JournalEntry.of("end", AT, "", "done", Map.of()).about(RUN, ""));
     }
-    EvidenceBundle.of(RUN, sample, Optional.of(payloads)).write(folder.resolve("run.zip"));
+    EvidenceBundle.of(RUN, sample, new FileStore(Optional.of(payloads), Optional::empty))
+        .write(folder.resolve("run.zip"));
 
     bundle = EvidenceBundle.read(folder.resolve("run.zip"));
   }
@@ -174,7 +175,7 @@ final class EvidenceBundleTest {
       journal.append(
           entries.counted(SigningKeys.make("starter").signer().sign(decision), "other", List.of()));
     }
-    assertThat(flaws(EvidenceBundle.of(RUN, sample, Optional.empty()).parts()))
+    assertThat(flaws(EvidenceBundle.of(RUN, sample, FileStore.NONE).parts()))
         .contains("the starter's signature in entry 7 does not fit");
   }
 

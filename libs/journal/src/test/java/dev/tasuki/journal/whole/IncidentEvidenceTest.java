@@ -11,6 +11,7 @@ import dev.tasuki.journal.bundle.EvidenceCheck;
 import dev.tasuki.protocol.journal.IncidentEntries;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -76,7 +76,7 @@ final class IncidentEvidenceTest {
     try (Journal journal = sample.writer()) {
       journal.append(logged(ID, 4, Kind.CLOSED, ""));
     }
-    return EvidenceBundle.ofIncident(ID, sample, Optional.empty());
+    return EvidenceBundle.ofIncident(ID, sample, FileStore.NONE);
   }
 
   private static String text(EvidenceBundle bundle, String part) {
@@ -99,7 +99,7 @@ final class IncidentEvidenceTest {
   @Test
   void anIncidentThatIsOpenIsNotCalledWhole() throws IOException {
     EvidenceCheck found =
-        EvidenceCheck.of(EvidenceBundle.ofIncident(ID, sample, Optional.empty()), List.of());
+        EvidenceCheck.of(EvidenceBundle.ofIncident(ID, sample, FileStore.NONE), List.of());
 
     assertThat(found.flaws()).isEmpty();
     assertThat(found.whole()).isFalse();
@@ -128,7 +128,7 @@ final class IncidentEvidenceTest {
 
   @Test
   void anIncidentThatTheJournalLacksIsRefused() {
-    assertThatThrownBy(() -> EvidenceBundle.ofIncident("INC-2026-0002", sample, Optional.empty()))
+    assertThatThrownBy(() -> EvidenceBundle.ofIncident("INC-2026-0002", sample, FileStore.NONE))
         .hasMessageContaining("has no incident \"INC-2026-0002\"");
   }
 }

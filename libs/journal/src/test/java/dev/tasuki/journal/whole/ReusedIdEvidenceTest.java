@@ -12,6 +12,7 @@ import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.protocol.journal.RunEntries;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.StartRecord;
@@ -85,7 +86,7 @@ final class ReusedIdEvidenceTest {
       journal.append(List.of(entries));
     }
     EvidenceCheck found =
-        EvidenceCheck.of(EvidenceBundle.of(RUN, store, Optional.empty()), List.of());
+        EvidenceCheck.of(EvidenceBundle.of(RUN, store, FileStore.NONE), List.of());
     assertThat(found.flaws()).isEmpty();
     return found;
   }

@@ -4,8 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.payload.PayloadStoreException;
 import dev.tasuki.runs.payload.SharedStore;
+import dev.tasuki.runs.signature.HistoryKey;
+import dev.tasuki.runs.signature.HistoryKeys;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
@@ -13,6 +16,7 @@ import dev.tasuki.values.type.FileReference;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -20,10 +24,18 @@ import java.util.regex.Pattern;
  * runs, and anybody can write a reference. So each file has a note for each {@link FileHolder}, and
  * callers ask for the note before they read the content.
  *
+ * <p>The content is encrypted with the history key, and another note leads from its digest to the
+ * encrypted payload. Releases up to 0.6.0 stored the content itself as a payload.
+ *
  * <p>A store that fails gives {@code PAYLOAD_UNREACHABLE}, and a missing one {@code
  * CONFIGURATION_INVALID}.
+ *
+ * @param keys are asked for only when a content is encrypted or decrypted, so that an auditor can
+ *     export other evidence without them
  */
-public record FileStore(Optional<SharedStore> store) {
+public record FileStore(Optional<SharedStore> store, Supplier<Optional<HistoryKeys>> keys) {
+  public static final FileStore NONE = new FileStore(Optional.empty(), Optional::empty);
+
   /** Has folders of notes, and of the files that runs have returned. */
   public static final String FOLDER = "files";
 
@@ -48,7 +60,8 @@ public record FileStore(Optional<SharedStore> store) {
    */
   public FileReference put(String name, byte[] content, FileHolder holder) {
     FileReference file = referenceTo(name, content);
-    var _ = using(store -> store.put(content));
+    String payload = using(store -> store.put(encrypted(content)));
+    write(payloadNote(file.digest()), payload.getBytes(UTF_8));
     grant(file, holder);
     return file;
   }
@@ -75,12 +88,57 @@ public record FileStore(Optional<SharedStore> store) {
     return keysIn(folder).stream().limit(most).flatMap(key -> read(folder, key).stream()).toList();
   }
 
-  /** The content, which the store has checked against its digest. */
+  /** The content, which has been checked against its digest. */
   public byte[] content(FileReference file) {
-    return using(store -> store.get(file.digest()))
+    return find(file.digest())
         .orElseThrow(() ->
             new RunbookException(
                 RunbookError.PAYLOAD_UNREACHABLE, Text.of("attachment.lost", file.name())));
+  }
+
+  /** The payload or the content of a file that has this digest. */
+  public Optional<byte[]> find(String digest) {
+    if (store.isEmpty()) {
+      return Optional.empty();
+    }
+    return using(store -> store.get(digest))
+        .or(() -> encryptedPayload(digest).map(stored -> decrypted(stored, digest)));
+  }
+
+  private Optional<byte[]> encryptedPayload(String digest) {
+    return using(store -> store.read(payloadNote(digest)))
+        .flatMap(note -> using(store -> store.get(new String(note, UTF_8))));
+  }
+
+  /** An installation of an earlier release may have no key yet, and its open runs go on. */
+  public byte[] encrypted(byte[] content) {
+    return keys.get()
+        .map(all -> forFiles(all.current()).encryptRepeatably(content))
+        .orElse(content);
+  }
+
+  /**
+   * The content that has this digest, whether it was stored with any known key or without one.
+   *
+   * @throws RunbookException {@code PAYLOAD_UNREACHABLE} if the bytes give no such content
+   */
+  public byte[] decrypted(byte[] stored, String digest) {
+    if (PayloadStore.digestOf(stored).equals(digest)) {
+      return stored;
+    }
+    for (HistoryKey key : keys.get().map(HistoryKeys::known).orElse(List.of())) {
+      Optional<byte[]> content = forFiles(key).decrypt(stored);
+      if (content.isPresent() && PayloadStore.digestOf(content.get()).equals(digest)) {
+        return content.get();
+      }
+    }
+    throw new RunbookException(
+        RunbookError.PAYLOAD_UNREACHABLE, Text.of("attachment.unknown-key", digest));
+  }
+
+  /** The codec server decrypts with the history key itself, so it cannot reveal a file. */
+  private static HistoryKey forFiles(HistoryKey key) {
+    return key.subkey("file");
   }
 
   /** Lists a file among those that a run has returned. */
@@ -106,6 +164,10 @@ public record FileStore(Optional<SharedStore> store) {
 
   private static String returned(String run, String firstRunId) {
     return FOLDER + "/" + key("run", run, firstRunId);
+  }
+
+  private static String payloadNote(String digest) {
+    return FOLDER + "/payloads/" + key(digest);
   }
 
   private static String notes(FileReference file, String kind) {

@@ -104,13 +104,13 @@ final class JournalReads {
       throw new RunbookException(
           RunbookError.RUN_UNKNOWN, Text.of("journal.run", JournalEntry.line(run)));
     }
-    return given(visit, read(store -> EvidenceBundle.of(run, store, payloads.payloads())));
+    return given(visit, read(store -> EvidenceBundle.of(run, store, payloads.files())));
   }
 
   /** The same of an incident that the reader may view. */
   byte[] ofIncident(Visit visit, IncidentView incident) {
     return given(
-        visit, read(store -> EvidenceBundle.ofIncident(incident.id(), store, payloads.payloads())));
+        visit, read(store -> EvidenceBundle.ofIncident(incident.id(), store, payloads.files())));
   }
 
   /**

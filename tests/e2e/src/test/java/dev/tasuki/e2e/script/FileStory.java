@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /** A binary file goes from the console's form to a host, and a longer one comes back. */
 record FileStory(Sandbox sandbox, Path folder) {
@@ -74,6 +75,12 @@ record FileStory(Sandbox sandbox, Path folder) {
         .contains("Intact")
         .doesNotContain("NOT ONE RUN");
     assertThat(EvidenceBundle.read(bundle).parts().values()).contains(content);
+    String beginning = new String(content, 0, 32, ISO_8859_1);
+    try (Stream<Path> stored = Files.walk(sandbox.folder().resolve("evidence"))) {
+      assertThat(stored.filter(file -> file.toFile().length() >= content.length))
+          .hasSizeGreaterThan(1)
+          .allSatisfy(file -> assertThat(file).content(ISO_8859_1).doesNotContain(beginning));
+    }
 
     onlyOwnFilesAndParametersStartARun(given, returned.reference());
   }
