@@ -127,11 +127,15 @@ final class StarterWorker {
   private void round() {
     try {
       poll();
-      keeper.keep();
-      watch.look();
+      try {
+        keeper.keep();
+      } finally {
+        // The metrics have to show overdue schedules while the journal is away.
+        watch.look();
+      }
 
     } catch (RunbookException | StatusRuntimeException e) {
-      LOG.warn("schedules and call-backs wait for Temporal: {}", e.getMessage());
+      LOG.warn("schedules and call-backs wait for Temporal or the journal: {}", e.getMessage());
     } catch (RuntimeException e) {
       LOG.error("schedules cannot be kept, by a mistake of Tasuki", e);
     }

@@ -29,6 +29,7 @@ public final class DueRuns implements ScheduleWorkflow.Steps {
 
   private final WantedSchedules wanted;
   private final TemporalSchedules temporal;
+  private final ScheduleJournal pauses;
   private final ScheduleLogs logs;
   private final Runs runs;
   private final NightlyChecks nights;
@@ -38,6 +39,7 @@ public final class DueRuns implements ScheduleWorkflow.Steps {
   DueRuns(
       WantedSchedules wanted,
       TemporalSchedules temporal,
+      ScheduleJournal pauses,
       ScheduleLogs logs,
       Runs runs,
       NightlyChecks nights,
@@ -45,6 +47,7 @@ public final class DueRuns implements ScheduleWorkflow.Steps {
       Clock clock) {
     this.wanted = wanted;
     this.temporal = temporal;
+    this.pauses = pauses;
     this.logs = logs;
     this.runs = runs;
     this.nights = nights;
@@ -73,7 +76,7 @@ public final class DueRuns implements ScheduleWorkflow.Steps {
     if (due.isEmpty() && !schedule.isPaused(there)) {
       waking().due(schedule.times(), now).ifPresent(at -> missed(schedule, at));
     }
-    if (due.isEmpty() || schedule.isPaused(there)) {
+    if (due.isEmpty() || schedule.isPaused(there) || isPausedInTheJournal(id)) {
       return refused(
           id, new RunbookException(RunbookError.NOT_ALLOWED, Text.of("schedule.not-due")));
     }
@@ -103,6 +106,12 @@ public final class DueRuns implements ScheduleWorkflow.Steps {
       throw StarterTasks.notYet();
     }
     return run;
+  }
+
+  /** If the journal cannot be read, the start is tried again until its catch-up has passed. */
+  private boolean isPausedInTheJournal(String id) {
+    pauses.followOtherSide();
+    return pauses.read().noteOf(id).isPresent();
   }
 
   private static WakingId waking() {

@@ -25,7 +25,7 @@ final class PauseHandover {
   /**
    * Compares the schedules by their ids.
    *
-   * @param there as Temporal has them
+   * @param there as Temporal and the journal have them
    * @param wanted as they are written
    */
   PauseHandover(SortedMap<String, Schedule> there, SortedMap<String, Schedule> wanted) {
@@ -95,6 +95,20 @@ final class PauseHandover {
 
   List<String> successorsOf(String paused) {
     return successors.getOrDefault(paused, List.of());
+  }
+
+  boolean isSuccessor(String id) {
+    return successors.entrySet().stream()
+        .anyMatch(it -> !it.getKey().equals(id) && it.getValue().contains(id));
+  }
+
+  /** The notes of all schedules that have a pause or take one over, by id. */
+  SortedMap<String, String> notes() {
+    SortedMap<String, String> notes = new TreeMap<>();
+    Stream.concat(there.keySet().stream(), successors.values().stream().flatMap(List::stream))
+        .filter(id -> stateOf(id).getPaused())
+        .forEach(id -> notes.put(id, stateOf(id).getNotes()));
+    return notes;
   }
 
   /** The state of a schedule, with the pause that it has or takes over. */

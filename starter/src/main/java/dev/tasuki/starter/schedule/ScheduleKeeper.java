@@ -5,8 +5,10 @@ import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
+import dev.tasuki.starter.pause.StarterSide;
 import dev.tasuki.starter.schedule.TemporalSchedules.Adjustment;
 import dev.tasuki.starter.schedule.TemporalSchedules.Operation;
+import dev.tasuki.starter.schedule.TemporalSchedules.Plan;
 import dev.tasuki.starter.text.Bounded;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -30,6 +32,8 @@ public final class ScheduleKeeper {
   private final Runbooks runbooks;
   private final WantedSchedules wanted;
   private final TemporalSchedules temporal;
+  private final ScheduleJournal pauses;
+  private final StarterSide side;
   private final Journal journal;
   private final Clock clock;
   private List<StartableRunbook> settledFor = List.of();
@@ -39,11 +43,15 @@ public final class ScheduleKeeper {
       Runbooks runbooks,
       WantedSchedules wanted,
       TemporalSchedules temporal,
+      ScheduleJournal pauses,
+      StarterSide side,
       Journal journal,
       Clock clock) {
     this.runbooks = runbooks;
     this.wanted = wanted;
     this.temporal = temporal;
+    this.pauses = pauses;
+    this.side = side;
     this.journal = journal;
     this.clock = clock;
   }
@@ -53,6 +61,12 @@ public final class ScheduleKeeper {
    * long ago, found all as written.
    */
   public void keep() {
+    // A standby would record the active side's pauses as its own, and miss their end.
+    if (side.standsBy()) {
+      settledUntil = Instant.MIN;
+      return;
+    }
+    pauses.followOtherSide();
     List<StartableRunbook> inForce = runbooks.allVariants();
     Instant now = clock.instant();
     if (inForce.equals(settledFor) && now.isBefore(settledUntil)) {
@@ -62,10 +76,12 @@ public final class ScheduleKeeper {
 
     // Without a commit in force, the team's runbooks are unknown, and not gone.
     boolean complete = runbooks.leftOut().isEmpty() && !runbooks.state().lacksFiles();
+    Plan plan = temporal.plan(all, complete, wanted::isLeftOut, pauses::read, now);
+    plan.unrecorded()
+        .forEach((id, note) ->
+            journal.append(entry(RecordedPauses.PAUSE, Map.of("schedule", id, "note", note))));
     List<Adjustment> needed =
-        temporal.plan(all, complete, wanted::isLeftOut, now).stream()
-            .filter(one -> one.operation() != Operation.KEEP)
-            .toList();
+        plan.adjustments().stream().filter(one -> one.operation() != Operation.KEEP).toList();
     needed.forEach(this::apply);
     all.values()
         .forEach(one ->
@@ -83,14 +99,7 @@ public final class ScheduleKeeper {
     try {
       one.apply().run();
       LOG.info("{}: {} {}", Bounded.line(one.id(), 200), what, one.keys());
-      var _ =
-          journal.report(
-              JournalEntry.of(
-                  "schedule",
-                  clock.instant(),
-                  "starter",
-                  what,
-                  Map.of("schedule", one.id(), "keys", one.keys())));
+      var _ = journal.report(entry(what, Map.of("schedule", one.id(), "keys", one.keys())));
     } catch (RunbookException e) {
       LOG.warn(
           "{}: {} failed, and is tried again: {}",
@@ -98,5 +107,9 @@ public final class ScheduleKeeper {
           what,
           e.getMessage());
     }
+  }
+
+  private JournalEntry entry(String what, Map<String, ?> details) {
+    return JournalEntry.of(RecordedPauses.KIND, clock.instant(), "starter", what, details);
   }
 }

@@ -67,7 +67,13 @@ public final class SchedulePlanApplication {
     WorkflowServiceStubs stubs = TemporalConnection.open(configuration, Secrets.ofThisProcess());
     List<TemporalSchedules.Adjustment> plan =
         new TemporalSchedules(stubs, configuration)
-            .plan(wanted, runbooks.leftOut().isEmpty(), written::isLeftOut, now);
+            .plan(
+                wanted,
+                runbooks.leftOut().isEmpty(),
+                written::isLeftOut,
+                () -> RecordedPauses.NONE,
+                now)
+            .adjustments();
     for (TemporalSchedules.Adjustment one : plan) {
       out.accept(
           Text.of(

@@ -63,6 +63,12 @@ final class ScheduleSpecs {
         .build();
   }
 
+  static Schedule paused(Schedule schedule, String note) {
+    return schedule.toBuilder()
+        .setState(ScheduleState.newBuilder().setPaused(true).setNotes(note))
+        .build();
+  }
+
   static boolean isPausedByAUser(ScheduleState state) {
     return state.getPaused() && !state.getNotes().equals(PAUSED_IN_RUNBOOK);
   }

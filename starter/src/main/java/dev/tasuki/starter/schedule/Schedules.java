@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 public final class Schedules {
   private final WantedSchedules wanted;
   private final TemporalSchedules temporal;
+  private final ScheduleJournal pauses;
   private final ScheduleLogs logs;
   private final StandingForecasts forecasts;
   private final TargetLookup targets;
@@ -45,6 +46,7 @@ public final class Schedules {
   Schedules(
       WantedSchedules wanted,
       TemporalSchedules temporal,
+      ScheduleJournal pauses,
       ScheduleLogs logs,
       StandingForecasts forecasts,
       TasukiConfiguration configuration,
@@ -54,6 +56,7 @@ public final class Schedules {
       Clock clock) {
     this.wanted = wanted;
     this.temporal = temporal;
+    this.pauses = pauses;
     this.logs = logs;
     this.forecasts = forecasts;
     this.targets = new TargetLookup(configuration);
@@ -91,7 +94,8 @@ public final class Schedules {
       return List.of();
     }
     try {
-      Map<String, String> notes = temporal.pauses(wanted.all(), wanted::isLeftOut, clock.instant());
+      Map<String, String> notes =
+          temporal.pauses(wanted.all(), wanted::isLeftOut, pauses.read(), clock.instant());
       return changed.stream()
           .filter(one -> notes.containsKey(one.id()))
           .map(one ->
@@ -133,13 +137,24 @@ public final class Schedules {
     Instant now = clock.instant();
     DescribeScheduleResponse there = temporal.describeOrEmpty(one.id());
     ScheduleLog log = logs.of(one);
-    State state = state(one, there.getSchedule(), now);
-    String paused = state == State.PAUSED ? there.getSchedule().getState().getNotes() : "";
+    Optional<RunbookException> refusal = one.refusal();
+    Optional<String> recorded = Optional.empty();
+    try {
+      recorded = pauses.read().noteOf(one.id());
+    } catch (RunbookException unread) {
+      refusal = refusal.or(() -> Optional.of(unread));
+    }
+    State state =
+        refusal.isPresent()
+            ? State.REFUSED
+            : state(one, there.getSchedule(), recorded.isPresent(), now);
+    String paused =
+        state == State.PAUSED ? recorded.orElse(there.getSchedule().getState().getNotes()) : "";
     Text pause =
         paused.equals(ScheduleSpecs.PAUSED_IN_RUNBOOK)
             ? Text.of("schedule.in-runbook")
             : Text.literal(paused);
-    Text note = Bounded.line(one.refusal().map(RunbookException::text).orElse(pause), 500);
+    Text note = Bounded.line(refusal.map(RunbookException::text).orElse(pause), 500);
     return new ScheduleSummary(
         one.name(),
         one.runbook(),
@@ -157,12 +172,13 @@ public final class Schedules {
         log.lastSuccess(),
         log.problems().latest(),
         log.problems().starts(),
-        one.isPaused(there) ? Optional.empty() : outlooks.of(one, log));
+        one.isPaused(there) || recorded.isPresent() ? Optional.empty() : outlooks.of(one, log));
   }
 
-  private static State state(WantedSchedule one, Schedule is, Instant now) {
-    if (one.refusal().isPresent()) {
-      return State.REFUSED;
+  private static State state(
+      WantedSchedule one, Schedule is, boolean pausedInJournal, Instant now) {
+    if (pausedInJournal) {
+      return State.PAUSED;
     }
     if (!ScheduleSpecs.differences(is, ScheduleSpecs.of(one, is.getState(), now)).isEmpty()) {
       return State.PENDING;
@@ -173,7 +189,8 @@ public final class Schedules {
   /**
    * Pauses or resumes one, for whoever may execute its runbook there.
    *
-   * @throws RunbookException {@code NOT_ALLOWED}, {@code SWITCH_REFUSED}
+   * @throws RunbookException {@code NOT_ALLOWED}, {@code SWITCH_REFUSED}, and {@code
+   *     JOURNAL_UNREACHABLE} for a resume
    */
   public Answer pause(Person person, ScheduleRequest request) {
     try {
@@ -190,23 +207,32 @@ public final class Schedules {
       }
       String reason = Bounded.whole("reason", request.reason(), 400);
       if (!request.paused() && request.seen().isPresent()) {
-        String note = summary(one, outlooks()).note();
+        String note =
+            pauses
+                .read()
+                .noteOf(one.id())
+                .map(it -> Bounded.line(it, 500))
+                .orElseGet(() -> summary(one, outlooks()).note());
         if (!note.isEmpty() && !note.equals(request.seen().get())) {
           throw new RunbookException(
               RunbookError.QUESTION_CHANGED, Text.of("pause.not-as-seen", note));
         }
       }
-      if (!temporal.pause(one.id(), request.paused(), person.name() + ": " + reason)) {
-        throw unknown(request.id());
-      }
-      journal.keep(
+      JournalEntry word =
           JournalEntry.of(
-                  "schedule",
+                  RecordedPauses.KIND,
                   clock.instant(),
                   person.name(),
-                  request.paused() ? "pause" : "resume",
+                  request.paused() ? RecordedPauses.PAUSE : RecordedPauses.RESUME,
                   Map.of("schedule", one.id(), "reason", reason))
-              .about("", one.runbook(), one.target(), ""));
+              .about("", one.runbook(), one.target(), "");
+      if (request.paused()) {
+        // A member can pause while the journal is away.
+        journal.keep(word);
+      } else {
+        journal.append(word);
+      }
+      temporal.pause(one.id(), request.paused(), RecordedPauses.note(word));
       return new Answer(
           true, request.paused() ? Text.of("schedule.paused") : Text.of("schedule.resumed"));
     } catch (RunbookException e) {

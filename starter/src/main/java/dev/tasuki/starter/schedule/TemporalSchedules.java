@@ -1,6 +1,5 @@
 package dev.tasuki.starter.schedule;
 
-import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
 import dev.tasuki.configuration.TasukiConfiguration;
@@ -24,8 +23,11 @@ import io.temporal.api.workflowservice.v1.ListSchedulesResponse;
 import io.temporal.api.workflowservice.v1.PatchScheduleRequest;
 import io.temporal.api.workflowservice.v1.UpdateScheduleRequest;
 import io.temporal.api.workflowservice.v1.WorkflowServiceGrpc.WorkflowServiceBlockingStub;
+import io.temporal.internal.retryer.GrpcRetryer;
+import io.temporal.serviceclient.RpcRetryOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,6 +40,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -46,6 +49,19 @@ import java.util.stream.Stream;
 @Singleton
 final class TemporalSchedules {
   private static final String IDENTITY = "tasuki-starter";
+
+  /**
+   * A schedule that is new or busy turns concurrent calls away, so they are repeated. A server that
+   * is down is reported at once.
+   */
+  private static final GrpcRetryer.GrpcRetryerOptions RETRIES =
+      new GrpcRetryer.GrpcRetryerOptions(
+          RpcRetryOptions.newBuilder()
+              .setExpiration(Duration.ofSeconds(10))
+              .setCongestionInitialInterval(Duration.ofMillis(100))
+              .addDoNotRetry(Status.Code.UNAVAILABLE, null)
+              .validateBuildWithDefaults(),
+          null);
 
   private final WorkflowServiceStubs stubs;
   private final String namespace;
@@ -62,6 +78,8 @@ final class TemporalSchedules {
     CREATE,
     UPDATE,
     DELETE,
+    /** Removes the times of a paused schedule whose trigger is gone, and keeps its pause. */
+    RETIRE,
     KEEP
   }
 
@@ -73,18 +91,31 @@ final class TemporalSchedules {
   record Adjustment(String id, Operation operation, List<String> keys, Runnable apply) {}
 
   /**
+   * What it takes to make all schedules as they are wanted.
+   *
+   * @param unrecorded the notes of the pauses that the journal lacks, by id. They were made in
+   *     Temporal or pass to a successor, and have to be recorded before anything is adjusted
+   */
+  record Plan(SortedMap<String, String> unrecorded, List<Adjustment> adjustments) {}
+
+  /**
    * Changes nothing. One that is refused stays as it is, so that its pause is not lost. So does a
    * paused one while the library is not {@code whole}: its file may be the one with errors.
    *
    * @param leftOut whether the runbook of a schedule is missing for that reason
+   * @param journal is read after Temporal, because a resume is written to it before Temporal
    */
-  List<Adjustment> plan(
+  Plan plan(
       SortedMap<String, WantedSchedule> wanted,
       boolean whole,
       Predicate<String> leftOut,
+      Supplier<RecordedPauses> journal,
       Instant now) {
     SortedMap<String, DescribeScheduleResponse> there = read(wanted, leftOut);
-    PauseHandover handover = handover(there, wanted, now);
+    RecordedPauses recorded = journal.get();
+    SortedMap<String, Schedule> written = written(there, wanted, now);
+    SortedMap<String, Schedule> known = known(there, recorded, written, leftOut);
+    PauseHandover handover = new PauseHandover(known, written);
     List<Adjustment> plan = new ArrayList<>();
     wanted.values().stream()
         .filter(one -> one.refusal().isEmpty())
@@ -94,34 +125,39 @@ final class TemporalSchedules {
         });
     // A pause has to reach its successor before the schedule that it comes from changes.
     plan.sort(Comparator.comparing(it -> !handover.successorsOf(it.id()).isEmpty()));
-    there.forEach((id, is) -> {
+    known.forEach((id, is) -> {
       List<String> successors = handover.successorsOf(id);
       if (wanted.containsKey(id)) {
         return;
       }
-      if (!ScheduleSpecs.isPausedByAUser(is.getSchedule().getState()) || !successors.isEmpty()) {
+      if (!ScheduleSpecs.isPausedByAUser(is.getState()) || !successors.isEmpty()) {
         plan.add(new Adjustment(id, Operation.DELETE, List.of(), () -> delete(id, successors)));
-      } else if (whole && is.getSchedule().getSpec().getStructuredCalendarCount() > 0) {
+      } else if (whole && there.containsKey(id) && is.getSpec().getStructuredCalendarCount() > 0) {
         // Without times it only keeps the pause, for the day when its trigger comes back.
-        Schedule idle =
-            is.getSchedule().toBuilder().setSpec(ScheduleSpec.getDefaultInstance()).build();
-        plan.add(new Adjustment(id, Operation.DELETE, List.of(), () -> update(id, is, idle)));
+        Schedule idle = is.toBuilder().setSpec(ScheduleSpec.getDefaultInstance()).build();
+        DescribeScheduleResponse before = there.get(id);
+        plan.add(new Adjustment(id, Operation.RETIRE, List.of(), () -> update(id, before, idle)));
       }
     });
-    return plan;
+    SortedMap<String, String> unrecorded = handover.notes();
+    // Temporal still has the pause of a schedule while its resume is under way.
+    unrecorded
+        .keySet()
+        .removeIf(id ->
+            recorded.noteOf(id).isPresent()
+                || (recorded.resumed().contains(id) && !handover.isSuccessor(id)));
+    return new Plan(unrecorded, plan);
   }
 
-  /**
-   * The notes of the wanted schedules that a user has paused, or that are about to take a pause.
-   */
+  /** The notes of the schedules that a user has paused, or that are about to take a pause. */
   SortedMap<String, String> pauses(
-      SortedMap<String, WantedSchedule> wanted, Predicate<String> leftOut, Instant now) {
-    PauseHandover handover = handover(read(wanted, leftOut), wanted, now);
-    SortedMap<String, String> notes = new TreeMap<>();
-    wanted.keySet().stream()
-        .filter(id -> handover.stateOf(id).getPaused())
-        .forEach(id -> notes.put(id, handover.stateOf(id).getNotes()));
-    return notes;
+      SortedMap<String, WantedSchedule> wanted,
+      Predicate<String> leftOut,
+      RecordedPauses recorded,
+      Instant now) {
+    SortedMap<String, DescribeScheduleResponse> there = read(wanted, leftOut);
+    SortedMap<String, Schedule> written = written(there, wanted, now);
+    return new PauseHandover(known(there, recorded, written, leftOut), written).notes();
   }
 
   /** Reads the unwanted ones first, because a starter deletes them after it has made the others. */
@@ -137,7 +173,7 @@ final class TemporalSchedules {
     return there;
   }
 
-  private static PauseHandover handover(
+  private static SortedMap<String, Schedule> written(
       SortedMap<String, DescribeScheduleResponse> there,
       SortedMap<String, WantedSchedule> wanted,
       Instant now) {
@@ -149,8 +185,26 @@ final class TemporalSchedules {
         written.put(id, there.get(id).getSchedule());
       }
     });
-    return new PauseHandover(
-        Maps.transformValues(there, DescribeScheduleResponse::getSchedule), written);
+    return written;
+  }
+
+  /**
+   * Temporal's schedules with the journal's pauses, and those that Temporal has lost. A lost one
+   * that is still wanted counts as unchanged, so that it does not take the pause of another.
+   */
+  private static SortedMap<String, Schedule> known(
+      SortedMap<String, DescribeScheduleResponse> there,
+      RecordedPauses recorded,
+      SortedMap<String, Schedule> written,
+      Predicate<String> leftOut) {
+    SortedMap<String, Schedule> known = new TreeMap<>();
+    recorded.existing().stream()
+        .filter(leftOut.negate())
+        .forEach(id -> known.put(id, written.getOrDefault(id, Schedule.getDefaultInstance())));
+    there.forEach((id, is) -> known.put(id, is.getSchedule()));
+    known.replaceAll(
+        (id, is) -> recorded.noteOf(id).map(note -> ScheduleSpecs.paused(is, note)).orElse(is));
+    return known;
   }
 
   private void delete(String id, List<String> successors) {
@@ -218,8 +272,8 @@ final class TemporalSchedules {
     return describe(id).orElseGet(DescribeScheduleResponse::getDefaultInstance);
   }
 
-  /** False where Temporal has no such schedule. */
-  boolean pause(String id, boolean paused, String note) {
+  /** Does nothing where Temporal has no such schedule. */
+  void pause(String id, boolean paused, String note) {
     SchedulePatch.Builder patch =
         paused
             ? SchedulePatch.newBuilder().setPause(note)
@@ -232,7 +286,7 @@ final class TemporalSchedules {
             .setRequestId(UUID.randomUUID().toString())
             .setPatch(patch)
             .build();
-    return call(Status.Code.NOT_FOUND, to -> to.patchSchedule(request)).isPresent();
+    call(Status.Code.NOT_FOUND, to -> to.patchSchedule(request));
   }
 
   Set<String> ids() {
@@ -257,7 +311,9 @@ final class TemporalSchedules {
   private <T> Optional<T> call(
       Status.Code harmless, Function<WorkflowServiceBlockingStub, T> call) {
     try {
-      return Optional.of(call.apply(stubs.blockingStub()));
+      return Optional.of(
+          new GrpcRetryer(stubs.getServerCapabilities())
+              .retryWithResult(() -> call.apply(stubs.blockingStub()), RETRIES));
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() == harmless) {
         return Optional.empty();

@@ -66,13 +66,8 @@ final class BrokenScheduleIT {
     }
   }
 
-  /** Temporal may refuse questions about a schedule that it has only just made. */
   private static List<ScheduleSummary> schedules(Sandbox sandbox) {
-    String body =
-        await(
-                () -> sandbox.api().get("/api/v1/schedules", sandbox.person(DemoPerson.HANAKO)),
-                answer -> answer.status() != 503)
-            .body();
+    String body = sandbox.api().get("/api/v1/schedules", sandbox.person(DemoPerson.HANAKO)).body();
     return List.of(Json.read(body, ScheduleSummary[].class));
   }
 }
