@@ -116,7 +116,8 @@ final class Polling {
               DescribeNamespaceRequest.newBuilder()
                   .setNamespace(configuration.temporal().namespace())
                   .build());
-      if (side.standsBy()) {
+      side.checkIn();
+      if (side.standingBy().isPresent()) {
         looksAsActive = 0;
         standBy();
       } else if (state != State.STANDBY || ++looksAsActive > LOOKS_BEFORE_TAKING_OVER) {

@@ -21,6 +21,7 @@ import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.standing.BoundedChange;
 import dev.tasuki.runs.standing.RootRun;
 import dev.tasuki.runs.standing.StandingApproval;
+import dev.tasuki.runs.standing.StandingBoard;
 import dev.tasuki.runs.standing.StandingEvent;
 import dev.tasuki.runs.standing.StandingProof;
 import dev.tasuki.runs.standing.StandingRecord;
@@ -33,10 +34,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * Checks gates and changes against standing approvals. It takes the sender and the parameters from
@@ -50,9 +51,15 @@ public final class StandingCheck {
   private final StandingWatch watch;
   private final SignedStarts starts;
   private final Function<GateRequest, GatePolicy> policy;
-  private final Map<String, Seen> seen = new HashMap<>();
+  private final Map<String, InForce> readings = new HashMap<>();
 
-  private record Seen(Instant at, StandingApproval approval, List<Person> grantors) {}
+  /** A standing approval that was found to be in force at this time. */
+  private record InForce(Instant at, StandingApproval approval, List<Person> grantors) {
+    boolean isFresh(Instant now) {
+      return Duration.between(at, now).abs().compareTo(FRESH) < 0
+          && approval.whyOver(now).isEmpty();
+    }
+  }
 
   public StandingCheck(
       StandingWatch watch,
@@ -75,10 +82,10 @@ public final class StandingCheck {
     }
     watch.journal().catchUp();
     List<Text> why = new ArrayList<>();
-    for (StandingApproval approval : candidates(root, start)) {
+    for (StandingApproval approval : candidates(watch.reconcile(), root, start)) {
       try {
         return new StandingClaim.Verdict(
-            Optional.of(use(watch.settle(approval), claim, start, root)), List.of());
+            Optional.of(countUse(watch.settle(approval), claim, start, root)), List.of());
       } catch (RunbookException e) {
         if (e.error() != RunbookError.APPROVAL_STALE) {
           throw e;
@@ -93,9 +100,10 @@ public final class StandingCheck {
    * A run keeps to the approval that it has begun with. One that has ended only explains why the
    * run asks.
    */
-  private List<StandingApproval> candidates(RunReference root, StartRecord start) {
+  private List<StandingApproval> candidates(
+      StandingBoard board, RunReference root, StartRecord start) {
     List<StandingApproval> own =
-        watch.board().approvals().reversed().stream()
+        board.approvals().reversed().stream()
             .filter(it ->
                 it.terms().runbook().equals(root.runbook())
                     && it.terms().target().equals(start.target().name()))
@@ -110,11 +118,12 @@ public final class StandingCheck {
     return open.isEmpty() ? own.stream().limit(1).toList() : open;
   }
 
-  private StandingProof use(
+  private StandingProof countUse(
       StandingApproval approval, StandingClaim claim, StartRecord start, RunReference root) {
     StandingRecord request = approval.request().body();
-    List<String> grantors = quorum(inForce(approval, watch.clock().instant()), claim.gate());
-    checkBounds(request, start, claim.changes());
+    List<String> grantors =
+        requireQuorum(requireInForce(approval, watch.clock().instant()), claim.gate());
+    requireWithinBounds(request, start, claim.changes());
     List<Rebinding> moved = judge.differences(approval, claim.bound());
     if (!moved.isEmpty()) {
       throw outside(request.id(), Text.of("standing.moved", Rebinding.inWords(moved).cut(600)));
@@ -186,7 +195,7 @@ public final class StandingCheck {
             List.of(),
             call.approvedFacts().orElseGet(TreeMap::new),
             facts.schema().targetFields());
-    checkBounds(request, starts.signed(caller), List.of(change));
+    requireWithinBounds(request, starts.signed(caller), List.of(change));
     if (proof.aside()) {
       // The history proof shows that the run has passed its gate. A suspension must not stop its
       // rollback.
@@ -194,12 +203,12 @@ public final class StandingCheck {
     }
     RunReference root = starts.root(caller).orElse(call.run());
     String asked = proof.question().digest();
-    Seen now = current(request.id(), it -> useOf(it, root, asked).isPresent());
+    InForce now = readWithUse(request.id(), root, asked);
     StandingUse use =
         useOf(now.approval, root, asked)
             .filter(_ -> now.approval.request().body().equals(request))
             .orElseThrow(() -> outside(request.id(), Text.of("standing.outside.use-over")));
-    List<String> grantors = quorum(now, gate);
+    List<String> grantors = requireQuorum(now, gate);
     List<String> objects = change.objects(call.run().workflowId());
     if (!objects.isEmpty()) {
       countObjects(
@@ -221,13 +230,16 @@ public final class StandingCheck {
     JournalEntry entry = StandingEntries.objects(request, use, watch.clock().instant());
     if (!counted || watch.journal().recentIds(entry.id()).isEmpty()) {
       watch.journal().append(entry);
-      var _ = current(request.id(), _ -> false);
+      requireInForceAnew(request.id());
     }
   }
 
   /** Runs directly before a request is sent, however long the handler has prepared it. */
-  void checkInForce(StandingProof proof) {
-    var _ = current(proof.request().body().id(), _ -> true);
+  synchronized void requireStillInForce(StandingProof proof) {
+    String id = proof.request().body().id();
+    if (freshReading(id).isEmpty()) {
+      requireInForceAnew(id);
+    }
   }
 
   private static RootRun key(RunReference root) {
@@ -242,42 +254,47 @@ public final class StandingCheck {
   }
 
   /** The calls of a loop share one reading, unless it is too old to have their use. */
-  private synchronized Seen current(String id, Predicate<StandingApproval> suffices) {
-    Instant now = watch.clock().instant();
-    seen.values()
-        .removeIf(it ->
-            Duration.between(it.at, now).abs().compareTo(FRESH) >= 0
-                || it.approval.whyOver(now).isPresent());
-    Seen known = seen.get(id);
-    if (known == null || !suffices.test(known.approval)) {
-      seen.remove(id);
-      known =
-          inForce(
-              watch.board().find(id).orElseThrow(() -> outside(id, Text.of("standing.gone"))), now);
-      seen.put(id, known);
+  private synchronized InForce readWithUse(String id, RunReference root, String request) {
+    if (freshReading(id).flatMap(it -> useOf(it.approval, root, request)).isEmpty()) {
+      requireInForceAnew(id);
     }
-    return known;
+    return Objects.requireNonNull(readings.get(id));
   }
 
-  private Seen inForce(StandingApproval approval, Instant now) {
+  private Optional<InForce> freshReading(String id) {
+    return Optional.ofNullable(readings.get(id)).filter(it -> it.isFresh(watch.clock().instant()));
+  }
+
+  /** Reads Temporal and the journal. If that fails or refuses, no earlier reading is left. */
+  private synchronized void requireInForceAnew(String id) {
+    Instant now = watch.clock().instant();
+    readings.values().removeIf(it -> it.approval.id().equals(id) || !it.isFresh(now));
+    StandingApproval approval =
+        watch.reconcile().find(id).orElseThrow(() -> outside(id, Text.of("standing.gone")));
+    readings.put(id, requireInForce(approval, now));
+  }
+
+  /** Throws if the approval is revoked, suspended, expired, replaced or outdated. */
+  private InForce requireInForce(StandingApproval approval, Instant now) {
     StandingJudge.Status status = judge.status(approval, now);
     if (status.state() != StandingJudge.State.ACTIVE) {
       throw outside(approval.id(), status.says());
     }
-    return new Seen(now, approval, judge.grantors(approval));
+    return new InForce(now, approval, judge.grantors(approval));
   }
 
   /**
    * An incident's severity, for example, can make this gate stricter than those that were foreseen.
    */
-  private List<String> quorum(Seen now, GateRequest gate) {
+  private List<String> requireQuorum(InForce now, GateRequest gate) {
     if (!Quorum.reached(policy.apply(gate), now.grantors)) {
       throw outside(now.approval.id(), Text.of("standing.outside.quorum"));
     }
     return now.grantors.stream().map(Person::name).toList();
   }
 
-  private void checkBounds(StandingRecord request, StartRecord start, List<BoundedChange> changes) {
+  private void requireWithinBounds(
+      StandingRecord request, StartRecord start, List<BoundedChange> changes) {
     if (judge.settings().protectedFrom().filter(start.at()::isAfter).isEmpty()) {
       throw outside(request.id(), Text.of("standing.unprotected"));
     }

@@ -123,7 +123,7 @@ public final class Trust implements Credentials {
     call.approval()
         .filter(proof -> !proof.aside())
         .flatMap(GateProof::standing)
-        .ifPresent(proof -> standing.orElseThrow().checkInForce(proof));
+        .ifPresent(proof -> standing.orElseThrow().requireStillInForce(proof));
   }
 
   @Override

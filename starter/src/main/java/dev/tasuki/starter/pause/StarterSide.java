@@ -21,9 +21,10 @@ public final class StarterSide {
     this.side = SideWatch.of(configuration, temporal, witness.store(), Journal.NONE);
   }
 
-  /** It asks Temporal and the witness, if there is a standby. */
-  public boolean standsBy() {
-    return side.standsBy();
+  /** See {@link SideWatch#checkIn}. Returns whether this side is the active one. */
+  public boolean checkIn() {
+    side.checkIn();
+    return side.standingBy().isEmpty();
   }
 
   @PreDestroy

@@ -95,7 +95,7 @@ public final class SwitchesWatch {
   }
 
   private void look() {
-    if (side.standsBy()) {
+    if (!side.checkIn()) {
       warning = Optional.empty();
       return;
     }

@@ -56,7 +56,7 @@ final class SlackBeans {
             secrets,
             identities::bySlackUser,
             (user, why) -> audit.refused("access", "slack:" + user, SlackApp.COMMAND, why),
-            side::standsBy,
+            () -> !side.checkIn(),
             clock);
     return new SlackEntrance(
         configuration

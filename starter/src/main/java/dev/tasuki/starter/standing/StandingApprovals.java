@@ -107,7 +107,7 @@ public final class StandingApprovals implements StandingService {
 
   @Override
   public List<StandingView> list(Person person) {
-    StandingBoard board = watch.board();
+    StandingBoard board = watch.reconcile();
     return board.approvals().reversed().stream()
         .filter(it -> mayView(person, it))
         .map(it -> view(person, it, board))
@@ -117,7 +117,7 @@ public final class StandingApprovals implements StandingService {
 
   @Override
   public StandingView show(Person person, String id) {
-    StandingBoard board = watch.board();
+    StandingBoard board = watch.reconcile();
     return view(person, find(person, id, board), board);
   }
 
@@ -348,7 +348,7 @@ public final class StandingApprovals implements StandingService {
   }
 
   private StandingApproval find(Person person, String id) {
-    return find(person, id, watch.board());
+    return find(person, id, watch.reconcile());
   }
 
   private StandingApproval find(Person person, String id, StandingBoard board) {
@@ -397,7 +397,7 @@ public final class StandingApprovals implements StandingService {
   }
 
   StandingBoard board() {
-    return watch.board();
+    return watch.reconcile();
   }
 
   /** Its runbook as it is loaded now. */

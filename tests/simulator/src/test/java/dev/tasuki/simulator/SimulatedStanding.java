@@ -131,7 +131,7 @@ final class SimulatedStanding implements StandingRegistry, StandingSettings {
     request(id, earlier.get().terms(), Optional.of(root(run)));
     renewals.put(root(run), id);
     IntStream.rangeClosed(1, SimulatedWorker.quorum(root(run))).forEach(it -> grant(run, it));
-    var _ = watch().board();
+    var _ = watch().reconcile();
     endGrants(earlier.get().id(), _ -> true);
     return true;
   }
@@ -194,7 +194,7 @@ final class SimulatedStanding implements StandingRegistry, StandingSettings {
   }
 
   private void decide(String id, boolean granted, Person person) {
-    StandingApproval approval = watch().board().find(id).orElseThrow();
+    StandingApproval approval = watch().reconcile().find(id).orElseThrow();
     Signed<GrantRecord> signed =
         Scene.sign(
             new GrantRecord(

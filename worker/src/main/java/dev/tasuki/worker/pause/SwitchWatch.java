@@ -185,12 +185,12 @@ public final class SwitchWatch implements Switches, AutoCloseable {
           });
     }
     // Last, because reading the board may have taken longer than the lease.
-    side.checkActive();
+    side.renewLease();
   }
 
   @Override
   public void checkActive() {
-    side.checkActive();
+    side.renewLease();
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.tasuki.protocol.failover.FailoverEntries;
 import dev.tasuki.protocol.failover.Replication;
 import dev.tasuki.protocol.failover.Witness;
 import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.payload.SharedStore;
 import dev.tasuki.values.message.Text;
@@ -28,7 +29,11 @@ import org.slf4j.LoggerFactory;
  * Knows whether this process's side is the active one. With a witness, a worker may send a change
  * only within {@link #LEASE} of having found no higher failover version there. The side that takes
  * over adds its version, and waits for {@link #FENCING}. Each side measures with its own monotonic
- * clock. Thread-safe; its methods throw {@code SWITCHES_UNKNOWN} if they get no answer.
+ * clock. Only {@link #checkIn}, {@link #renewLease} and {@link #tookOver} write to the witness or
+ * the journal.
+ *
+ * <p>Thread-safe. Its lock guards the mutable fields, and is never held while Temporal or the
+ * witness is asked. Its methods throw {@code SWITCHES_UNKNOWN} if they get no answer.
  */
 public final class SideWatch {
   private static final Logger LOG = LoggerFactory.getLogger(SideWatch.class);
@@ -49,9 +54,9 @@ public final class SideWatch {
   private final RecentReading<Replication> namespace;
   private final RecentReading<Long> witnessed;
   private Optional<Announced> announced = Optional.empty();
-  private volatile Optional<Text> standingBy;
-  private volatile boolean sawFailover;
-  private volatile boolean unsure;
+  private Optional<Text> standingBy;
+  private boolean sawFailover;
+  private boolean unsure;
   private long journalled;
 
   /** Since when this worker knows that the witness has this version. */
@@ -109,50 +114,59 @@ public final class SideWatch {
     return namespace.last().orElse(Replication.NONE);
   }
 
-  /** Why this side takes no work, as of the last {@link #standsBy}; empty on the active side. */
-  public Optional<Text> standingBy() {
+  /** Why this side takes no work, as of the last {@link #checkIn}; empty on the active side. */
+  public synchronized Optional<Text> standingBy() {
     return standingBy;
   }
 
   /**
-   * Finds out whether this side stands by. Without an answer, it stays as it was: a witness that is
-   * away stops only changes.
+   * Finds out whether this side stands by. An active side announces itself to the witness, and a
+   * standby to the journal. Without an answer it stays as it was, because a witness that is away
+   * stops only changes.
    */
-  public boolean standsBy() {
+  public void checkIn() {
     if (hasStandby()) {
       try {
-        look();
-        unsure = false;
+        checkInOrThrow();
+        noteOutage(Optional.empty());
       } catch (RunbookException e) {
-        if (!unsure) {
-          LOG.warn("{}: {}", e.error().id(), e.getMessage());
-        }
-        unsure = true;
+        noteOutage(Optional.of(e));
       }
     }
-    return standingBy.isPresent();
   }
 
-  void look() {
+  void checkInOrThrow() {
     Replication now = replication();
-    standingBy = whyPassive(now).or(() -> whyReplaced(now, witnessed.last().orElse(0L)));
-    if (standingBy.isEmpty()) {
-      standingBy = whyReplaced(now, highestSince(nanos.getAsLong() - LEASE.toNanos() / 2, now));
-    }
-    if (standingBy.isPresent() && now.clusters().contains(cluster.orElseThrow())) {
-      noteStandingBy(Math.max(now.version(), witnessed.last().orElse(0L)));
+    judge(now);
+    if (standingBy().isEmpty()) {
+      announce(now.version(), LEASE.dividedBy(2));
+      judge(now);
     }
   }
 
-  /** Returns normally only if this side may send a change now. */
-  public void checkActive() {
+  private synchronized void judge(Replication now) {
+    standingBy = whyInactive(now);
+    if (standingBy.isPresent() && now.clusters().contains(cluster.orElseThrow())) {
+      long version = Math.max(now.version(), highestWitnessed());
+      report(version, FailoverEntries.standsBy(version, cluster.orElseThrow(), clock.instant()));
+    }
+  }
+
+  private synchronized void noteOutage(Optional<RunbookException> outage) {
+    outage.filter(_ -> !unsure).ifPresent(e -> LOG.warn("{}: {}", e.error().id(), e.getMessage()));
+    unsure = outage.isPresent();
+  }
+
+  /** Renews the lease if it has run out, and throws unless this side may send a change now. */
+  public void renewLease() {
     if (cluster.isEmpty()) {
       return;
     }
     Replication now = replication();
-    Optional<Text> refusal =
-        whyPassive(now)
-            .or(() -> whyReplaced(now, highestSince(nanos.getAsLong() - LEASE.toNanos(), now)));
+    if (cluster.get().equals(now.active())) {
+      announce(now.version(), LEASE);
+    }
+    Optional<Text> refusal = whyInactive(now);
     if (refusal.isPresent()) {
       throw new RunbookException(RunbookError.SWITCHES_UNKNOWN, refusal.get());
     }
@@ -176,37 +190,41 @@ public final class SideWatch {
     return waited ? Failover.Fencing.DONE : Failover.Fencing.WAITING;
   }
 
-  private Optional<Text> whyPassive(Replication now) {
-    return cluster
-        .filter(own -> !own.equals(now.active()))
-        .map(own -> Text.of("failover.passive", own, now.active()));
-  }
-
-  private static Optional<Text> whyReplaced(Replication now, long highest) {
+  /** Judges by the last reading of the witness. */
+  private Optional<Text> whyInactive(Replication now) {
+    if (!cluster.orElseThrow().equals(now.active())) {
+      return Optional.of(Text.of("failover.passive", cluster.get(), now.active()));
+    }
+    long highest = highestWitnessed();
     return highest > now.version()
         ? Optional.of(
             Text.of("failover.replaced", Long.toString(highest), Long.toString(now.version())))
         : Optional.empty();
   }
 
-  /** Also tells the witness that this side is active, if it does not know that yet. */
-  private long highestSince(long time, Replication now) {
+  private long highestWitnessed() {
+    return witnessed.last().orElse(0L);
+  }
+
+  /**
+   * Reads the witness unless the last reading is this recent, and adds the version if it is new.
+   */
+  private void announce(long version, Duration recent) {
     if (witness.isEmpty()) {
-      return 0;
+      return;
     }
-    long highest = witnessed.since(time);
-    if (highest < now.version()) {
+    long highest = witnessed.since(nanos.getAsLong() - recent.toNanos());
+    if (highest < version) {
       try {
-        witness.get().add(now.version());
+        witness.get().add(version);
       } catch (IOException e) {
         throw witnessAway(e);
       }
       highest = witnessed.since(nanos.getAsLong());
     }
-    if (highest == now.version()) {
-      noteAnnounced(highest);
+    if (highest == version) {
+      noteAnnounced(version);
     }
-    return highest;
   }
 
   private synchronized void noteAnnounced(long version) {
@@ -215,16 +233,8 @@ public final class SideWatch {
     }
   }
 
-  private synchronized void noteStandingBy(long version) {
-    if (version > journalled) {
-      journalled = version;
-      var _ =
-          journal.report(FailoverEntries.standsBy(version, cluster.orElseThrow(), clock.instant()));
-    }
-  }
-
   /** When the namespace last failed over, as far as is known without asking. */
-  public Optional<Instant> lastFailover() {
+  public synchronized Optional<Instant> lastFailover() {
     Replication last = lastReplication();
     return last.changedAt().filter(_ -> last.hasFailedOver() || sawFailover);
   }
@@ -232,11 +242,15 @@ public final class SideWatch {
   /** Writes to the journal that this side has taken over. */
   public synchronized void tookOver(Failover failover) {
     sawFailover = true;
-    if (failover.version() > journalled) {
-      journalled = failover.version();
-      var _ =
-          journal.report(
-              FailoverEntries.tookOver(failover.version(), failover.cluster(), failover.at()));
+    long version = failover.version();
+    report(version, FailoverEntries.tookOver(version, failover.cluster(), failover.at()));
+  }
+
+  /** The journal gets one entry for each version. */
+  private synchronized void report(long version, JournalEntry entry) {
+    if (version > journalled) {
+      journalled = version;
+      var _ = journal.report(entry);
     }
   }
 

@@ -53,7 +53,7 @@ final class SideWatchTest {
 
     boolean mayChange() {
       try {
-        watch.checkActive();
+        watch.renewLease();
         return true;
       } catch (RunbookException refused) {
         return false;
@@ -83,15 +83,15 @@ final class SideWatchTest {
     Side osaka = new Side("osaka", folder, true);
 
     for (int round = 0; round < 3; round++) {
-      tokyo.watch.look();
-      osaka.watch.look();
+      tokyo.watch.checkInOrThrow();
+      osaka.watch.checkInOrThrow();
       nanos += SideWatch.FENCING.toNanos();
     }
 
     assertThat(tokyo.watch.standingBy()).isEmpty();
     assertThat(tokyo.mayChange()).isTrue();
     assertThat(tokyo.journalled).isEmpty();
-    assertThatThrownBy(osaka.watch::checkActive).hasMessageContaining("(osaka) is the standby");
+    assertThatThrownBy(osaka.watch::renewLease).hasMessageContaining("(osaka) is the standby");
     assertThat(osaka.journalled).singleElement().asString().contains("stands by");
   }
 
@@ -100,14 +100,14 @@ final class SideWatchTest {
       throws IOException {
     Side tokyo = new Side("tokyo", folder, true);
     Side osaka = new Side("osaka", folder, true);
-    tokyo.watch.look();
+    tokyo.watch.checkInOrThrow();
     osaka.temporal = activeIn("osaka", 2);
-    osaka.watch.look();
+    osaka.watch.checkInOrThrow();
     nanos += SideWatch.LEASE.toNanos();
 
-    tokyo.watch.look();
+    tokyo.watch.checkInOrThrow();
     Files.delete(tokyo.witness);
-    tokyo.watch.look();
+    tokyo.watch.checkInOrThrow();
 
     assertThat(tokyo.watch.standingBy().orElseThrow().english()).contains("has taken over");
     assertThat(tokyo.journalled).singleElement().asString().contains("version 2");
@@ -116,12 +116,12 @@ final class SideWatchTest {
   @Test
   void aWitnessThatIsAwayStopsChangesButNotReads() throws IOException {
     Side tokyo = new Side("tokyo", folder, true);
-    tokyo.watch.look();
+    tokyo.watch.checkInOrThrow();
     Files.delete(tokyo.witness);
 
     assertThat(tokyo.mayChange()).isTrue();
     nanos += SideWatch.LEASE.toNanos();
-    assertThatThrownBy(tokyo.watch::look).hasMessageContaining("the witness at");
+    assertThatThrownBy(tokyo.watch::checkInOrThrow).hasMessageContaining("the witness at");
     assertThat(tokyo.watch.standingBy()).isEmpty();
     assertThat(tokyo.mayChange()).isFalse();
 
@@ -147,7 +147,7 @@ final class SideWatchTest {
           Files.delete(tokyo.witness);
         }
         lastRequest = tokyo.mayChange() ? nanos + FENCE.toNanos() : lastRequest;
-        osaka.watch.look();
+        osaka.watch.checkInOrThrow();
       }
 
       assertThat(Duration.ofNanos(nanos - lastRequest))
@@ -163,7 +163,7 @@ final class SideWatchTest {
     Side tokyo = new Side("tokyo", folder, false);
     Side osaka = new Side("osaka", folder, false);
     osaka.temporal = activeIn("osaka", 2);
-    osaka.watch.look();
+    osaka.watch.checkInOrThrow();
     nanos += SideWatch.FENCING.toNanos();
 
     assertThat(tokyo.mayChange()).isTrue();

@@ -38,12 +38,12 @@ public record StandingWatch(
   public record Round(Instant at) {}
 
   public Round settleAll(Round round) {
-    board().approvals().forEach(this::settle);
+    reconcile().approvals().forEach(this::settle);
     return round;
   }
 
-  /** The board, after it was compared with the journal. */
-  public StandingBoard board() {
+  /** Applies to the board what only the journal shows, such as a revocation, and returns it. */
+  public StandingBoard reconcile() {
     // A use reaches the journal after the registry, so the journal must be read first.
     Set<String> ids = Set.copyOf(journal.recentIds(StandingEntries.PREFIX));
     StandingBoard board = afterRenewals(registry.board(), ids);

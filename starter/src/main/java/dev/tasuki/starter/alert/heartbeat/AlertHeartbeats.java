@@ -187,7 +187,7 @@ public final class AlertHeartbeats {
   }
 
   private void look() {
-    if (side.standsBy()) {
+    if (!side.checkIn()) {
       return;
     }
     expected.forEach((name, one) -> {
