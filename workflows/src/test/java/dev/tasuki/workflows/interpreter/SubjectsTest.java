@@ -8,7 +8,10 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.tasuki.workflows.interpreter.state.GateMemory;
+import dev.tasuki.workflows.interpreter.state.RequestContents;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The packages of the interpreter, as {@code docs/develop/changing-workflows.md} lists them. */
@@ -22,6 +25,21 @@ final class SubjectsTest {
   @Test
   void packagesDoNotKnowEachOtherInCircles() {
     slices().matching("dev.tasuki.(**)").should().beFreeOfCycles().check(ALL);
+  }
+
+  /** A method of the state that returns nothing is a transition. */
+  @Test
+  void onlyThePackageGatesChangesAGate() {
+    Stream<String> callers =
+        Stream.of(GateMemory.class, RequestContents.class)
+            .flatMap(type -> ALL.get(type).getMethods().stream())
+            .filter(it -> it.getModifiers().contains(JavaModifier.PUBLIC))
+            .filter(it -> it.getRawReturnType().isEquivalentTo(void.class))
+            .filter(it -> !it.getName().equals("workedBetween"))
+            .flatMap(it -> it.getAccessesToSelf().stream())
+            .map(it -> it.getOriginOwner().getPackageName());
+
+    assertThat(callers).containsOnly(ROOT + ".gates");
   }
 
   @Test

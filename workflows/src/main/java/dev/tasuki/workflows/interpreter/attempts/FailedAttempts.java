@@ -156,23 +156,19 @@ final class FailedAttempts {
           false);
       return;
     }
-    if (failure.code() == RunbookError.APPROVAL_STALE && !node.aside() && (blind || !doubt)) {
-      Optional<Node> gate = node.gatekeeper();
-      if (gate.isPresent()) {
-        if (untouched && run.memory.follows(RuleChange.APPROVED_CHANGE_IS_PREVIEWED_ONCE)) {
-          step.calls.turnAway();
-          step.calls.forgetFailure();
-        }
-        rebound.stream()
-            .filter(it -> it.before().namesFile())
-            .forEach(run.gate(gate.get()).rebound::add);
-        step.newGroup();
-        gates.ask(gate.get(), node, List.of(failure.message()));
-        return;
+    if (failure.code() == RunbookError.APPROVAL_STALE
+        && !node.aside()
+        && (blind || !doubt)
+        && node.gatekeeper().isPresent()) {
+      if (untouched && run.memory.follows(RuleChange.APPROVED_CHANGE_IS_PREVIEWED_ONCE)) {
+        step.calls.turnAway();
+        step.calls.forgetFailure();
       }
+      step.newGroup();
+      gates.askAfterRefusal(node, failure.message(), rebound);
+      return;
     }
     if (doubt) {
-
       doubted(node, failure);
     } else if (failure.code() == RunbookError.STEP_LATE) {
       run.ends.late(node, failure.message());

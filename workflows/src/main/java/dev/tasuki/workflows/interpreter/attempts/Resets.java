@@ -8,7 +8,6 @@ import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
 import dev.tasuki.workflows.interpreter.locks.Locks;
-import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.Hold;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
@@ -46,25 +45,7 @@ final class Resets {
       run.memory.mayHaveLostAbort |= failover;
       run.note(failover ? Text.of("failover.note") : Text.of("reset.note", reset));
       locks.lost();
-      for (var gate : List.copyOf(run.memory.gates.entrySet())) {
-        invalidateApprovals(run.tree.node(gate.getKey()), gate.getValue());
-      }
-    }
-  }
-
-  private void invalidateApprovals(Node node, GateMemory gate) {
-    switch (gate.state) {
-      case PASSED -> {
-        gate.state = GateMemory.State.CLOSED;
-        gate.resetSince = true;
-      }
-      case OPEN, PREPARING -> {
-        List<String> waiters = List.copyOf(gate.waiters);
-        if (!gate.decisions.isEmpty() && !waiters.isEmpty()) {
-          gates.ask(node, run.tree.node(waiters.getFirst()), List.of(GateMemory.RESET));
-        }
-      }
-      case DENIED, CLOSED -> {}
+      gates.invalidateAfterReset();
     }
   }
 

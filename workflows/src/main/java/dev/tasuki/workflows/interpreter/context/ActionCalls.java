@@ -58,7 +58,7 @@ public final class ActionCalls {
     Optional<GateMemory.Passage> approved =
         passed(node)
             .filter(_ -> run.tree.approvable(node))
-            .map(it -> run.gate(run.tree.node(it.gate())).passages.get(it.revision()));
+            .map(it -> run.gate(run.tree.node(it.gate())).passages().get(it.revision()));
     return of(node, input, step, step.inputs.facts())
         .boundBy(new CallBindings(run).of(node, approved));
   }
@@ -144,7 +144,7 @@ public final class ActionCalls {
       return own;
     }
     return node.gatekeeper()
-        .filter(gate -> !run.gate(gate).passages.isEmpty())
+        .filter(gate -> !run.gate(gate).passages().isEmpty())
         .map(gate -> new Try.Approval(gate.path, run.gate(gate).lastPassageOfCleanup(node.path)));
   }
 

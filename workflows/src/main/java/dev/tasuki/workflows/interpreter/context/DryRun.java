@@ -96,19 +96,16 @@ public final class DryRun {
     run.over(node, StepState.DONE, Text.join(": ", PREFIX, what));
   }
 
-  /** Passes the gate, and shows the approval request that a real run would open. */
+  /** Shows the approval request that a real run would open. */
   public void shown(Node node) {
     GateMemory gate = run.gate(node);
-    gate.state = GateMemory.State.PASSED;
-    gate.passed = Optional.of(run.now);
     Text who =
-        gate.policy.map(p -> ValueText.approvers(p.approvals())).orElse(Text.of("step.nobody"));
-    run.sayOfWaiters(gate, Text.of("dry-run.would-ask", PREFIX, who, gate.ask));
+        gate.policy().map(p -> ValueText.approvers(p.approvals())).orElse(Text.of("step.nobody"));
+    run.sayOfWaiters(gate, Text.of("dry-run.would-ask", PREFIX, who, gate.contents.ask()));
   }
 
-  /** Passes the gate, and shows why its approval request could not be prepared. */
+  /** Shows why its approval request could not be prepared. */
   public void notShown(Node node, Text why) {
-    shown(node);
     run.sayOfWaiters(run.gate(node), Text.of("dry-run.request-failed", PREFIX, why));
   }
 

@@ -144,7 +144,7 @@ public final class Run extends Outbox {
   }
 
   public void sayOfWaiters(GateMemory gate, Text detail) {
-    gate.waiters.forEach(waiter -> step(tree.node(waiter)).say(detail));
+    gate.waiters().forEach(waiter -> step(tree.node(waiter)).say(detail));
   }
 
   public FormMemory form(Node node) {
@@ -290,7 +290,7 @@ public final class Run extends Outbox {
     List<Signed<DecisionRecord>> all =
         node.around().map(p -> new ArrayList<>(decisions(p))).orElseGet(ArrayList::new);
     if (node.gate().isPresent()) {
-      gate(node).decisions.stream()
+      gate(node).decisions().stream()
           .filter(d -> d.body().verdict() == Verdict.APPROVE)
           .forEach(all::add);
     }

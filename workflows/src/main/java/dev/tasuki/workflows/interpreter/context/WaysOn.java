@@ -103,6 +103,6 @@ final class WaysOn {
   /** Whether the change's gate, if it has one, has ever been approved. */
   private boolean asked(Node node) {
     return !run.tree.changes(node)
-        || node.gatekeeper().map(gate -> !run.gate(gate).passages.isEmpty()).orElse(true);
+        || node.gatekeeper().map(gate -> !run.gate(gate).passages().isEmpty()).orElse(true);
   }
 }

@@ -5,13 +5,13 @@ import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.protocol.approval.ApprovalRequest;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.standing.StandingClaim;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.standing.StandingProof;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.parts.ApprovalWindow;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.AlteredInputs;
@@ -68,27 +68,18 @@ final class ApprovalRequests {
    */
   void ask(Node node, Node waiter, List<Text> differences) {
     GateMemory gate = run.gate(node);
-    boolean asking = gate.asking();
-    if (asking && differences.isEmpty() && node != waiter) {
+    if (gate.asking() && differences.isEmpty() && node != waiter) {
       join(gate, waiter);
       return;
     }
-    List<String> beside = asking ? List.copyOf(gate.waiters) : List.of();
-    close(node);
-    gate.state = GateMemory.State.PREPARING;
-    gate.waiters = new ArrayList<>(beside);
+    dropCallsAndTimer(node);
+    List<GateMemory.Part> before = gate.contents.lastParts();
+    gate.prepare();
     join(gate, waiter);
-    List<GateMemory.Part> before = gate.parts.isEmpty() ? gate.before : gate.parts;
     gate.askAnew(Stream.concat(differences.stream(), run.alertOver().stream()).distinct().toList());
-    gate.decisions = new ArrayList<>();
-    gate.passed = Optional.empty();
-    gate.parts = new ArrayList<>();
-    gate.awaited = new ArrayList<>();
-    gate.bound = new ArrayList<>();
-    gate.policy = Optional.empty();
     if (guards.premiseCounts()) {
       // Check the premise first, because an object that is gone cannot be previewed.
-      gate.before = before;
+      gate.contents.keepLastParts(before);
       run.memory.premise.gates.add(node.path);
       run.readPremise();
       return;
@@ -104,14 +95,14 @@ final class ApprovalRequests {
       Node node = run.tree.node(path);
       GateMemory gate = run.gate(node);
       Optional<PremiseMemory.Failure> problem = guards.premiseProblem();
-      if (gate.state != GateMemory.State.PREPARING || run.memory.ending.isPresent()) {
+      if (gate.state() != GateMemory.State.PREPARING || run.memory.ending.isPresent()) {
         continue;
       }
       if (problem.isPresent()) {
         cannotAsk(node, CallFailure.reported(problem.get().code(), problem.get().whyText()));
       } else {
-        List<GateMemory.Part> before = gate.before;
-        gate.before = new ArrayList<>();
+        List<GateMemory.Part> before = gate.contents.lastParts();
+        gate.contents.keepLastParts(List.of());
         prepare(node, before);
       }
     }
@@ -122,15 +113,15 @@ final class ApprovalRequests {
     try {
       for (Node inside : approvals.inside(node)) {
         if (run.targetUnknown(inside)) {
-          gate.awaited.add(run.calls.lookUpTarget(ServiceCall.GATE_PLACE, node.path, inside));
+          gate.contents.await(run.calls.lookUpTarget(ServiceCall.GATE_PLACE, node.path, inside));
         }
       }
     } catch (RunbookException e) {
-      gate.state = GateMemory.State.CLOSED;
+      gate.close();
       hold(node, e.error(), e.text());
       return;
     }
-    if (gate.awaited.isEmpty()) {
+    if (gate.contents.awaited().isEmpty()) {
       plan(node, before);
     }
   }
@@ -140,8 +131,8 @@ final class ApprovalRequests {
     Node node = call.node();
     GateMemory gate = run.gate(node);
     run.step(run.tree.node(call.subject())).inputs.placeOn(target);
-    gate.awaited.remove(call.id());
-    if (gate.awaited.isEmpty()) {
+    gate.contents.arrived(call.id());
+    if (gate.contents.awaited().isEmpty()) {
       plan(node, List.of());
     }
   }
@@ -156,18 +147,19 @@ final class ApprovalRequests {
       if (run.memory.follows(RuleChange.GATE_REFUSES_A_LIST_THAT_IS_TOO_LONG)) {
         new LoopLengths(run).check(approvals.inside(node));
       }
-      gate.ask =
-          Run.cut(run.templates.text(node, node.gate().orElseThrow().ask()), 1000) + shares(node);
+      gate.contents.pose(
+          Run.cut(run.templates.text(node, node.gate().orElseThrow().ask()), 1000) + shares(node));
       long characters = 0;
       for (Node covered : approvals.covered(node)) {
         Step.Action action = covered.action();
         Risk own = run.tree.risk(covered);
         risk = own.atLeast(risk) ? own : risk;
-        Optional<GateMemory.Part> running = approvals.running(covered, before);
-        gate.parts.add(running.orElseGet(() -> approvals.plan(node, covered, action)));
-        characters +=
-            Json.write(Approvals.withoutCode(action.action(), gate.parts.getLast().input()))
-                .length();
+        GateMemory.Part part =
+            approvals
+                .running(covered, before)
+                .orElseGet(() -> approvals.plan(node, covered, action));
+        gate.contents.add(part);
+        characters += Json.write(Approvals.withoutCode(action.action(), part.input())).length();
         if (characters > MOST_MEGABYTES * 1_000_000L
             && run.memory.follows(RuleChange.GATE_REFUSES_TOO_MUCH)) {
           throw new RunbookException(
@@ -175,18 +167,18 @@ final class ApprovalRequests {
         }
       }
     } catch (RunbookException e) {
-      gate.state = GateMemory.State.CLOSED;
+      gate.close();
       hold(node, e.error(), e.text());
       return;
     }
-    gate.risk = risk.word();
-    for (GateMemory.Part part : gate.parts) {
+    gate.contents.rate(risk);
+    for (GateMemory.Part part : gate.contents.parts()) {
       Node covered = run.tree.node(part.path());
       if (canPreview(part) && !part.looked()) {
-        gate.awaited.add(part.path());
+        gate.contents.await(part.path());
         run.calls.look(Purpose.GATE_LOOK, node.path, covered, GateBindings.known(part));
       } else if (!part.looked() && run.tree.declared(covered)) {
-        gate.awaited.add(part.path());
+        gate.contents.await(part.path());
         run.calls.identify(node.path, covered, part.input());
       }
     }
@@ -240,9 +232,7 @@ final class ApprovalRequests {
   }
 
   private void join(GateMemory gate, Node waiter) {
-    if (!gate.waiters.contains(waiter.path)) {
-      gate.waiters.add(waiter.path);
-    }
+    gate.join(waiter.path);
     run.step(waiter).waitAtGate();
   }
 
@@ -251,7 +241,7 @@ final class ApprovalRequests {
       run.ends.fail(node, code, why, StepState.FAILED);
       return;
     }
-    for (String waiter : run.gate(node).waiters) {
+    for (String waiter : run.gate(node).waiters()) {
       run.ends.hold(run.tree.node(waiter), Hold.Kind.GATE, code, why, false);
     }
   }
@@ -263,24 +253,30 @@ final class ApprovalRequests {
     Node seen = run.tree.node(path);
     Step.Action action = seen.action();
     SortedMap<String, Object> facts = approvals.approvalFacts(seen, look);
-    gate.parts.replaceAll(part ->
-        part.path().equals(path)
-            ? new GateMemory.Part(
-                path,
-                approvals.planned(
-                    seen, action, part.shown().input(), facts, look.effectTexts(), look.fidelity()),
-                part.input(),
-                part.deferred(),
-                facts,
-                canPreview(part))
-            : part);
+    gate.contents
+        .part(path)
+        .ifPresent(part ->
+            gate.contents.replace(
+                new GateMemory.Part(
+                    path,
+                    approvals.planned(
+                        seen,
+                        action,
+                        part.shown().input(),
+                        facts,
+                        look.effectTexts(),
+                        look.fidelity()),
+                    part.input(),
+                    part.deferred(),
+                    facts,
+                    canPreview(part))));
     bound(call, look);
   }
 
   void bound(Receivers.Returned call, Look look) {
     GateMemory gate = run.gate(call.node());
-    bindings.add(gate, look);
-    gate.awaited.remove(call.subject());
+    look.bound().forEach(gate.contents::bind);
+    gate.contents.arrived(call.subject());
     prepared(call.node());
   }
 
@@ -297,7 +293,7 @@ final class ApprovalRequests {
   }
 
   void policyKnown(Node node, GatePolicy policy) {
-    run.gate(node).policy = Optional.of(policy);
+    run.gate(node).adopt(policy);
     prepared(node);
   }
 
@@ -310,8 +306,8 @@ final class ApprovalRequests {
         approvals.hasEnded(seen)
             || seen.outwards().stream().anyMatch(run.dropped::isSkippedBeforeItsTurn);
     if (ended || tests.isAhead(seen)) {
-      run.gate(node).parts.removeIf(part -> part.path().equals(seen.path));
-      run.gate(node).awaited.remove(seen.path);
+      run.gate(node).contents.leaveOut(seen.path);
+      run.gate(node).contents.arrived(seen.path);
       if (!ended) {
         run.ends.fail(seen, failure);
       }
@@ -334,7 +330,7 @@ final class ApprovalRequests {
    */
   void askAgain(Node held) {
     Node node = held.gatekeeper().orElseThrow();
-    List<Node> waiters = run.gate(node).waiters.stream().map(run.tree::node).toList();
+    List<Node> waiters = run.gate(node).waiters().stream().map(run.tree::node).toList();
     if (waiters.isEmpty() || waiters.contains(held)) {
       ask(node, held, List.of());
       return;
@@ -351,6 +347,7 @@ final class ApprovalRequests {
   void cannotAsk(Node node, CallFailure failure) {
     close(node);
     if (run.dryRun.on()) {
+      run.gate(node).passInDryRun(run.now);
       run.dryRun.notShown(node, failure.message());
       return;
     }
@@ -359,10 +356,11 @@ final class ApprovalRequests {
 
   private void prepared(Node node) {
     GateMemory gate = run.gate(node);
-    if (gate.policy.isEmpty() || !gate.awaited.isEmpty()) {
+    if (gate.policy().isEmpty() || !gate.contents.awaited().isEmpty()) {
       return;
     }
     if (run.dryRun.on()) {
+      gate.passInDryRun(run.now);
       run.dryRun.shown(node);
       return;
     }
@@ -379,36 +377,23 @@ final class ApprovalRequests {
     gate.askAnew(Stream.concat(verdict.why().stream(), gate.differences().stream()).toList());
     open(
         call.node(),
-        verdict.proof().filter(_ -> claims.digest(call.node()).equals(call.subject())));
+        verdict
+            .proof()
+            .filter(_ -> approvals.complete(call.node()).digest().equals(call.subject())));
   }
 
   private void open(Node node, Optional<StandingProof> standing) {
     GateMemory gate = run.gate(node);
-    gate.revision++;
-    gate.state = GateMemory.State.OPEN;
-    gate.opened = Optional.of(run.now);
-    gate.window = approvals.window(node);
+    Optional<ApprovalWindow> window = approvals.window(node);
     List<Text> sentences =
         Stream.concat(
-                Stream.of(Text.of("approval.request-fact", gate.ask)), run.alertOver().stream())
+                Stream.of(Text.of("approval.request-fact", gate.contents.ask())),
+                run.alertOver().stream())
             .toList();
-    sentences.forEach(sentence -> gate.askedTexts.put(sentence.english(), sentence));
-    List<String> lines = new ArrayList<>(Text.inEnglish(sentences));
-    gate.asides = approvals.asides(node, gate.parts);
+    gate.contents.complete(approvals.asides(node, gate.contents.parts()));
     tests.skipBeforeContainment(gate, reviews);
-    gate.parts.forEach(part -> lines.addAll(Approvals.lines(part)));
-
-    gate.asides.forEach(aside -> lines.addAll(Approvals.lines(aside)));
-    GateBindings.sort(gate);
-    lines.addAll(Approvals.lines(gate.bound));
-    gate.rebound.clear();
-    gate.asked.put(gate.revision, lines);
-    gate.covered = approvals.covered(gate);
-    ApprovalRequest request = approvals.approvalRequest(node, gate);
-    gate.question = Optional.of(request);
-    gate.digest = request.digest();
-    gate.digests.put(gate.revision, gate.digest);
-    if (reviews.contains(gate, gate.parts)) {
+    gate.open(approvals.cover(node), sentences, Approvals.lines(gate.contents), window, run.now);
+    if (reviews.contains(gate, gate.contents.parts())) {
       pass(gate, Optional.empty());
       reviews.contained(node);
       return;
@@ -423,14 +408,12 @@ final class ApprovalRequests {
       return;
     }
     timers.begin(node);
-    run.sayOfWaiters(gate, Text.of("run.asks", gate.ask));
+    run.sayOfWaiters(gate, Text.of("run.asks", gate.contents.ask()));
   }
 
   /** Marks the gate as passed. {@code Walker.atGate} resumes the waiting steps in the next walk. */
   void pass(GateMemory gate, Optional<StandingProof> standing) {
-    gate.state = GateMemory.State.PASSED;
-    gate.pass(standing);
-    gate.passed = Optional.of(run.now);
+    gate.pass(standing, run.now);
     run.sayOfWaiters(gate, Text.EMPTY);
   }
 
@@ -440,7 +423,7 @@ final class ApprovalRequests {
     }
     close(node);
     GateMemory gate = run.gate(node);
-    int needed = gate.policy.orElseThrow().approvals().size();
+    int needed = gate.policy().orElseThrow().approvals().size();
     hold(
         node,
         RunbookError.QUESTION_CLOSED,
@@ -455,8 +438,12 @@ final class ApprovalRequests {
 
   /** Closes the approval request, and cancels its timer and the calls that prepare it. */
   void close(Node node) {
-    GateMemory gate = run.gate(node);
-    timers.end(gate);
+    dropCallsAndTimer(node);
+    run.gate(node).close();
+  }
+
+  void dropCallsAndTimer(Node node) {
+    timers.end(run.gate(node));
     run.memory.premise.gates.remove(node.path);
     for (var entry : List.copyOf(run.memory.pending.entrySet())) {
       Purpose purpose = entry.getValue().purpose();
@@ -469,6 +456,5 @@ final class ApprovalRequests {
         run.dropCall(entry.getKey());
       }
     }
-    gate.state = GateMemory.State.CLOSED;
   }
 }

@@ -25,6 +25,7 @@ import dev.tasuki.workflows.interpreter.context.LoopItems;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
+import dev.tasuki.workflows.interpreter.state.RequestContents;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
 import java.time.Duration;
@@ -160,27 +161,31 @@ final class Approvals {
     return facts;
   }
 
-  ApprovalRequest approvalRequest(Node node, GateMemory gate) {
+  /** Adds the cleanups to a request whose previews have arrived, and computes what it covers. */
+  ApprovalRequest complete(Node node) {
+    RequestContents contents = run.gate(node).contents;
+    contents.complete(asides(node, contents.parts()));
+    return cover(node);
+  }
+
+  /** Records what the digest covers: the steps, their cleanups, and where they go. */
+  ApprovalRequest cover(Node node) {
+    RequestContents contents = run.gate(node).contents;
+    List<GateMemory.Covered> covered = new ArrayList<>();
+    contents.parts().forEach(part -> covered.add(covered(asked(part), false)));
+    contents.cleanups().forEach(aside -> covered.add(covered(asides.asked(aside), true)));
+    if (!contents.bound().isEmpty()) {
+      String leaf = "bound " + Json.digest(contents.bound());
+      covered.add(new GateMemory.Covered(true, "", leaf, new TreeMap<>()));
+    }
+    contents.cover(covered);
     return new ApprovalRequest(
         run.start.body().definitionDigest(),
         run.reference.firstRunId(),
         node.path,
         run.target(node),
         node.gate().orElseThrow().approvers(),
-        GateMemory.tree(gate.covered).root());
-  }
-
-  /** The steps of an approval request, followed by their undo and {@code finally} steps. */
-  List<GateMemory.Covered> covered(GateMemory gate) {
-    List<GateMemory.Covered> covered = new ArrayList<>();
-    gate.parts.forEach(part -> covered.add(covered(asked(part), false)));
-    gate.asides.forEach(aside -> covered.add(covered(asides.asked(aside), true)));
-    if (!gate.bound.isEmpty()) {
-      GateBindings.sort(gate);
-      covered.add(
-          new GateMemory.Covered(true, "", "bound " + Json.digest(gate.bound), new TreeMap<>()));
-    }
-    return covered;
+        GateMemory.tree(covered).root());
   }
 
   private static GateMemory.Covered covered(GateStep step, boolean aside) {
@@ -207,18 +212,19 @@ final class Approvals {
     return asides.settled(aside, template);
   }
 
-  static List<String> lines(List<BoundPart> bound) {
-    return BoundPart.folded(bound).stream()
-        .map(it -> it.inWords().english() + " = " + Run.cut(it.valueInWords().english(), SHOWN))
-        .toList();
-  }
-
-  static List<String> lines(GateMemory.Aside aside) {
-    return lines(aside.path(), List.of(aside.input(), aside.deferred()));
-  }
-
-  static List<String> lines(GateMemory.Part part) {
-    return lines(part.path(), List.of(part.input(), part.deferred(), part.facts()));
+  /** One line for each value, by which two revisions are compared. */
+  static List<String> lines(RequestContents request) {
+    List<String> lines = new ArrayList<>();
+    for (GateMemory.Part it : request.parts()) {
+      lines.addAll(lines(it.path(), List.of(it.input(), it.deferred(), it.facts())));
+    }
+    for (GateMemory.Aside it : request.cleanups()) {
+      lines.addAll(lines(it.path(), List.of(it.input(), it.deferred())));
+    }
+    for (BoundPart it : BoundPart.folded(request.bound())) {
+      lines.add(it.inWords().english() + " = " + Run.cut(it.valueInWords().english(), SHOWN));
+    }
+    return lines;
   }
 
   private static List<String> lines(String path, List<SortedMap<String, ?>> values) {
@@ -243,7 +249,7 @@ final class Approvals {
   List<Text> differences(
       Node gateNode, Node node, SortedMap<String, Object> input, Optional<Look> look) {
     GateMemory gate = run.gate(gateNode);
-    Optional<GateMemory.Part> approved = gate.part(node.path);
+    Optional<GateMemory.Part> approved = gate.contents.part(node.path);
     if (approved.isEmpty()) {
       return List.of(Text.of("approval.not-covered", node.path));
     }
@@ -270,6 +276,7 @@ final class Approvals {
   /** The facts that approvers saw; absent if the step's inputs were not known then. */
   Optional<SortedMap<String, Object>> approvedFacts(Node gateNode, Node node) {
     return run.gate(gateNode)
+        .contents
         .part(node.path)
         .filter(GateMemory.Part::looked)
         .map(GateMemory.Part::facts);
@@ -277,11 +284,7 @@ final class Approvals {
 
   /** Returns a message if the approval is too old for a first attempt. */
   Optional<Text> tooOld(Node node) {
-    GateMemory gate = run.gate(node);
-    Instant until =
-        gate.window.isPresent()
-            ? gate.rolloutLapses()
-            : gate.passed.orElseThrow().plus(validFor(node));
+    Instant until = run.gate(node).lapses(() -> validFor(node));
     return run.now.isAfter(until)
         ? Optional.of(Text.of("approval.lapsed", until))
         : Optional.empty();
@@ -289,7 +292,7 @@ final class Approvals {
 
   /** The policy's time, or the timeout of the gate's group if that is longer. */
   private Duration validFor(Node node) {
-    Duration valid = run.gate(node).policy.orElseThrow().validFor();
+    Duration valid = run.gate(node).policy().orElseThrow().validFor();
     if (node.step instanceof Step.Composite group && group.timeout().isPresent()) {
       valid = Comparators.max(valid, run.templates.duration(node, group.timeout().get()));
     }
@@ -299,7 +302,7 @@ final class Approvals {
   }
 
   private Duration longest(Node node) {
-    GatePolicy policy = run.gate(node).policy.orElseThrow();
+    GatePolicy policy = run.gate(node).policy().orElseThrow();
     return Comparators.min(
         LONGEST, Comparators.max(policy.validFor(), policy.rolloutLimit().orElse(LONGEST)));
   }
@@ -308,7 +311,7 @@ final class Approvals {
   Optional<ApprovalWindow> window(Node node) {
     boolean rollout =
         run.memory.follows(RuleChange.ROLLOUT_KEEPS_ITS_APPROVAL)
-            && run.gate(node).parts.stream()
+            && run.gate(node).contents.parts().stream()
                 .flatMap(part -> run.tree.node(part.path()).items().stream())
                 .map(item -> item.around().orElseThrow())
                 .anyMatch(loop ->
@@ -346,7 +349,7 @@ final class Approvals {
     return new GateRequest(
         run.runbook.definition().id(),
         node.path,
-        Risk.ofWord(run.gate(node).risk),
+        Risk.ofWord(run.gate(node).contents.risk()),
         run.target(node),
         node.gate().orElseThrow().approvers(),
         run.start.body().occasion().flatMap(Occasion::severity));

@@ -218,8 +218,8 @@ final class CoveredCleanup {
         ? settled(
                 node,
                 template,
-                node.origin.flatMap(
-                    change -> run.gate(change.gatekeeper().orElseThrow()).part(change.path)))
+                node.origin.flatMap(change ->
+                    run.gate(change.gatekeeper().orElseThrow()).contents.part(change.path)))
             .flatMap(value -> value)
         : Optional.empty();
   }

@@ -1,16 +1,12 @@
 package dev.tasuki.workflows.interpreter.gates;
 
-import dev.tasuki.attempt.Look;
 import dev.tasuki.runbook.script.WrittenScript;
-import dev.tasuki.runs.binding.BoundPart;
-import dev.tasuki.runs.binding.Rebinding;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.interpreter.context.CallBindings;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -25,13 +21,13 @@ record GateBindings(Run run, Approvals approvals) {
       return;
     }
     GateMemory gate = run.gate(node);
-    Set<String> previewed = new TreeSet<>(gate.awaited);
-    for (GateMemory.Part part : gate.parts) {
+    Set<String> previewed = new TreeSet<>(gate.contents.awaited());
+    for (GateMemory.Part part : gate.contents.parts()) {
       if (!previewed.contains(part.path())) {
         request(node, part.path(), run.tree.node(part.path()), part.shown().action(), known(part));
       }
     }
-    for (GateMemory.Aside aside : approvals.asides(node, gate.parts)) {
+    for (GateMemory.Aside aside : approvals.asides(node, gate.contents.parts())) {
       Node at = run.tree.node(aside.at());
       if (new CallBindings(run).isBoundByItself(at)) {
         request(node, aside.path(), at, aside.action(), known(aside));
@@ -41,7 +37,7 @@ record GateBindings(Run run, Approvals approvals) {
 
   private void request(
       Node gate, String path, Node at, String action, SortedMap<String, Object> input) {
-    run.gate(gate).awaited.add(path);
+    run.gate(gate).contents.await(path);
     run.calls.bind(gate.path, path, at, action, input);
   }
 
@@ -68,25 +64,5 @@ record GateBindings(Run run, Approvals approvals) {
         WrittenScript.known(
             WrittenScript.shown(written, template -> approvals.settled(aside, template))));
     return known;
-  }
-
-  /** A file that only the script's own Job can read gets the digest that was found there. */
-  void add(GateMemory gate, Look look) {
-    for (BoundPart read : look.bound()) {
-      BoundPart part =
-          gate.rebound.stream()
-              .filter(it -> it.before().equals(read))
-              .map(Rebinding::after)
-              .findFirst()
-              .orElse(read);
-      if (!gate.bound.contains(part)) {
-        gate.bound.add(part);
-      }
-    }
-  }
-
-  /** The answers arrive in any order, and the request's digest must not depend on that. */
-  static void sort(GateMemory gate) {
-    gate.bound.sort(Comparator.comparing(BoundPart::toString));
   }
 }

@@ -55,16 +55,14 @@ final class GateDecisions {
     }
     String path = decision.gate();
     GateMemory gate = run.memory.gates.get(path);
-    if (gate == null || gate.revision == 0) {
+    if (gate == null || gate.revision() == 0) {
       throw new RunbookException(
           RunbookError.QUESTION_CLOSED, Text.of("decision.unknown-gate", path, openRequests()));
     }
-    if (gate.state == GateMemory.State.OPEN
-        && (decision.revision() != gate.revision || !decision.digest().equals(gate.digest))) {
+    if (gate.isOpen() && !gate.isMeantBy(decision)) {
       throw changed(decision, gate);
     }
-    if (gate.state != GateMemory.State.OPEN
-        || gate.expires.map(e -> !now.isBefore(e)).orElse(false)) {
+    if (!gate.isOpen() || gate.expires().map(e -> !now.isBefore(e)).orElse(false)) {
       throw new RunbookException(RunbookError.QUESTION_CLOSED, closed(path, gate));
     }
     if (!late
@@ -87,16 +85,16 @@ final class GateDecisions {
       throw new RunbookException(
           RunbookError.REQUESTER_EXCLUDED, ExcludedApprovers.inWords(excluded.get()));
     }
-    if (!Quorum.mayDecide(gate.policy.orElseThrow(), person)) {
+    if (!Quorum.mayDecide(gate.policy().orElseThrow(), person)) {
       throw new RunbookException(
           RunbookError.NOT_APPROVER,
           Text.of(
               "decision.not-approver",
               person.name(),
-              ValueText.approvers(gate.policy.get().approvals()),
+              ValueText.approvers(gate.policy().get().approvals()),
               run.reference.workflowId() + " " + path));
     }
-    if (gate.decisions.stream().anyMatch(d -> d.body().person().name().equals(person.name()))) {
+    if (gate.decisions().stream().anyMatch(d -> d.body().person().name().equals(person.name()))) {
       throw new RunbookException(
           RunbookError.ALREADY_DECIDED, Text.of("refused.twice", person.name()));
     }
@@ -121,7 +119,7 @@ final class GateDecisions {
 
   /** What an approver must type: the target's name for an irreversible change, otherwise empty. */
   static String toType(Run run, Node node, GateMemory gate) {
-    if (!gate.risk.equals(Risk.IRREVERSIBLE.word())) {
+    if (!gate.contents.risk().equals(Risk.IRREVERSIBLE.word())) {
       return "";
     }
     return !run.target(node).isPlace()
@@ -131,15 +129,9 @@ final class GateDecisions {
   }
 
   private RunbookException changed(DecisionRecord decision, GateMemory gate) {
-    Set<String> now = new LinkedHashSet<>(gate.asked.getOrDefault(gate.revision, List.of()));
-    // Revisions that cover the same changes have the same digest.
-    Integer shown =
-        gate.digests.entrySet().stream()
-            .filter(e -> e.getValue().equals(decision.digest()))
-            .map(e -> e.getKey())
-            .reduce((one, later) -> one == decision.revision() ? one : later)
-            .orElse(decision.revision());
-    Set<String> then = new LinkedHashSet<>(gate.asked.getOrDefault(shown, List.of()));
+    int shown = gate.revisionSeenBy(decision);
+    Set<String> now = new LinkedHashSet<>(gate.linesOf(gate.revision()).orElse(List.of()));
+    Set<String> then = new LinkedHashSet<>(gate.linesOf(shown).orElse(List.of()));
     List<Text> differing = new ArrayList<>();
     then.stream()
         .filter(l -> !now.contains(l))
@@ -151,14 +143,14 @@ final class GateDecisions {
         new ArrayList<>(
             ShortList.ofTexts(differing.isEmpty() ? gate.differences() : differing, DIFFERENCES));
     lines.addFirst(
-        gate.asked.containsKey(shown) && shown != gate.revision
-            ? Text.of("refused.outdated", shown, gate.revision)
-            : Text.of("decision.old-revision", Text.of("decision.other-request"), gate.revision));
+        gate.linesOf(shown).isPresent() && shown != gate.revision()
+            ? Text.of("refused.outdated", shown, gate.revision())
+            : Text.of("decision.old-revision", Text.of("decision.other-request"), gate.revision()));
     return new RunbookException(RunbookError.QUESTION_CHANGED, Text.join("\n", lines));
   }
 
   private Text closed(String path, GateMemory gate) {
-    return switch (gate.state) {
+    return switch (gate.state()) {
       case PASSED -> Text.of("refused.approved", path, names(gate));
       case DENIED -> Text.of("refused.denied", path, names(gate));
       case PREPARING -> Text.of("refused.preparing", path);
@@ -172,12 +164,11 @@ final class GateDecisions {
   }
 
   private static String names(GateMemory gate) {
-    return String.join(", ", gate.decisions.stream().map(d -> d.body().person().name()).toList());
+    return String.join(", ", gate.decisions().stream().map(d -> d.body().person().name()).toList());
   }
 
   private Text openRequests() {
-    return ValueText.paths(
-        run.memory.gates, gate -> gate.state == GateMemory.State.OPEN, Text.of("value.none"));
+    return ValueText.paths(run.memory.gates, GateMemory::isOpen, Text.of("value.none"));
   }
 
   void decided(Signed<DecisionRecord> signed) {
@@ -194,8 +185,8 @@ final class GateDecisions {
     if (decision.verdict() == Verdict.DENY) {
       return Text.of("answer.denied");
     }
-    int needed = gate.policy.orElseThrow().approvals().size();
-    return gate.state == GateMemory.State.PASSED
+    int needed = gate.policy().orElseThrow().approvals().size();
+    return gate.hasPassed()
         ? Text.of("answer.approved")
         : Text.of(
             "decision.counted",
@@ -206,10 +197,9 @@ final class GateDecisions {
 
   private void count(Node node, Signed<DecisionRecord> decision) {
     GateMemory gate = run.gate(node);
-    gate.decisions.add(decision);
+    gate.count(decision);
     if (decision.body().verdict() == Verdict.DENY) {
-      requests.close(node);
-      gate.state = GateMemory.State.DENIED;
+      requests.dropCallsAndTimer(node);
       denied(node, decision.body());
       return;
     }
@@ -218,8 +208,8 @@ final class GateDecisions {
       reviews.broken(node, decision.body());
     }
     if (decision.body().breakGlass()
-        || Quorum.reached(gate.policy.orElseThrow(), gate.approved())) {
-      requests.close(node);
+        || Quorum.reached(gate.policy().orElseThrow(), gate.approved())) {
+      requests.dropCallsAndTimer(node);
       requests.pass(gate, Optional.empty());
     }
   }
@@ -233,7 +223,7 @@ final class GateDecisions {
   }
 
   private void denied(Node node, DecisionRecord decision) {
-    List<Node> waiters = run.gate(node).waiters.stream().map(run.tree::node).toList();
+    List<Node> waiters = run.gate(node).waiters().stream().map(run.tree::node).toList();
     Text said = Text.of("run.denied", decision.person().name(), decision.reason());
     // Denying a retry does not resolve whether the lost attempt took effect.
     boolean doubt = waiters.stream().anyMatch(run::inDoubt);

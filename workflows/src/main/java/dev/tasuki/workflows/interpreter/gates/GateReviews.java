@@ -33,10 +33,10 @@ final class GateReviews {
       throw refused(Text.of("break-glass.for-denial"));
     }
     BreakGlass rule =
-        gate.policy
+        gate.policy()
             .orElseThrow()
             .breakGlass()
-            .orElseThrow(() -> refused(Text.of("break-glass.not-allowed", gate.risk)));
+            .orElseThrow(() -> refused(Text.of("break-glass.not-allowed", gate.contents.risk())));
     if (!decision.person().groups().contains(rule.group())) {
       throw refused(Text.of("break-glass.not-member", decision.person().name(), rule.group()));
     }
@@ -51,7 +51,7 @@ final class GateReviews {
 
   void broken(Node node, DecisionRecord decision) {
     String person = decision.person().name();
-    String review = run.gate(node).policy.orElseThrow().breakGlass().orElseThrow().review();
+    String review = run.gate(node).policy().orElseThrow().breakGlass().orElseThrow().review();
     run.note(Text.of("break-glass.note", node.path, person, Run.cut(decision.reason(), 200)));
     timers.page(node, "break-glass", List.of(review), Text.of("break-glass.page", person));
     ask(node, decision, review);
@@ -61,16 +61,17 @@ final class GateReviews {
   boolean contains(GateMemory gate, List<GateMemory.Part> parts) {
     return !parts.isEmpty()
         && run.start.body().agent().isEmpty()
-        && gate.policy
+        && gate.policy()
             .flatMap(GatePolicy::contain)
             .filter(rule ->
                 parts.stream().allMatch(part -> rule.covers(part.shown().action(), false))
-                    && gate.asides.stream().allMatch(aside -> rule.covers(aside.action(), true)))
+                    && gate.contents.cleanups().stream()
+                        .allMatch(aside -> rule.covers(aside.action(), true)))
             .isPresent();
   }
 
   void contained(Node node) {
-    ContainFirst rule = run.gate(node).policy.flatMap(GatePolicy::contain).orElseThrow();
+    ContainFirst rule = run.gate(node).policy().flatMap(GatePolicy::contain).orElseThrow();
     run.note(Text.of("contain-first.note", node.path, rule.review()));
     timers.page(node, "contain-first", List.of(rule.review()), Text.of("contain-first.page"));
     review(
@@ -80,7 +81,7 @@ final class GateReviews {
             run.reference.firstRunId(),
             run.reference.runbook(),
             node.path,
-            run.gate(node).ask,
+            run.gate(node).contents.ask(),
             run.start.body().accountable().name(),
             "contained first",
             rule.review(),
@@ -97,7 +98,7 @@ final class GateReviews {
             run.reference.firstRunId(),
             run.reference.runbook(),
             node.path,
-            run.gate(node).ask,
+            run.gate(node).contents.ask(),
             decision.person().name(),
             decision.reason(),
             review,

@@ -27,15 +27,8 @@ final class GateTimers {
 
   void begin(Node node) {
     GateMemory gate = run.gate(node);
-    gate.reminders = 0;
-    gate.escalated = false;
-    wait(node);
-  }
-
-  private void wait(Node node) {
-    GateMemory gate = run.gate(node);
     Duration time = time(node);
-    gate.expires = Optional.of(run.now.plus(time));
+    gate.expireAt(run.now.plus(time));
     start(node, Purpose.GATE_REMINDER, time.dividedBy(2), "a reminder");
   }
 
@@ -46,15 +39,15 @@ final class GateTimers {
     String summary =
         "waits for approval by %s: %s (until %s)"
             .formatted(
-                ValueText.approvers(gate.policy.orElseThrow().approvals()).english(),
+                ValueText.approvers(gate.policy().orElseThrow().approvals()).english(),
                 run.templates.label(node),
                 until);
-    gate.timer = Optional.of(run.timer(node.path, purpose, time, summary));
+    gate.waitOn(Optional.of(run.timer(node.path, purpose, time, summary)));
   }
 
   /** The time to decide: the policy's limit, or the gate's own if that is shorter. */
   private Duration time(Node node) {
-    Duration most = run.gate(node).policy.orElseThrow().expires();
+    Duration most = run.gate(node).policy().orElseThrow().expires();
     return node.gate()
         .flatMap(gate -> gate.expires())
         .filter(own -> own.compareTo(most) < 0)
@@ -63,8 +56,8 @@ final class GateTimers {
 
   void remind(Node node) {
     GateMemory gate = run.gate(node);
-    gate.reminders++;
-    Duration left = Duration.between(run.now, gate.expires.orElseThrow());
+    gate.remind();
+    Duration left = Duration.between(run.now, gate.expires().orElseThrow());
     start(node, Purpose.GATE_EXPIRES, left, "it expires");
   }
 
@@ -72,14 +65,13 @@ final class GateTimers {
   boolean exhausted(Node node) {
     GateMemory gate = run.gate(node);
     end(gate);
-    List<String> next = gate.policy.orElseThrow().escalation();
-    if (gate.escalated || next.isEmpty()) {
+    if (!gate.canEscalate()) {
       return true;
     }
-    gate.escalated = true;
-    gate.policy = Optional.of(gate.policy.get().escalated());
+    List<String> next = gate.policy().orElseThrow().escalation();
+    gate.escalate();
     page(node, "escalate", next, Text.of("page.unanswered"));
-    wait(node);
+    begin(node);
     return false;
   }
 
@@ -95,15 +87,15 @@ final class GateTimers {
         "",
         new PageRequest(
             run.reference,
-            run.reference.firstRunId() + ":" + node.path + ":" + gate.revision + ":" + why,
+            run.reference.firstRunId() + ":" + node.path + ":" + gate.revision() + ":" + why,
             groups,
             Run.cut(
                 Text.of(
                     "page.summary",
                     words,
                     run.start.body().occasion().filter(Occasion::drill).isPresent()
-                        ? "TRAINING " + gate.ask
-                        : gate.ask,
+                        ? "TRAINING " + gate.contents.ask()
+                        : gate.contents.ask(),
                     run.runbook.definition().title(),
                     run.target(node).name(),
                     run.reference.workflowId()),
@@ -120,7 +112,7 @@ final class GateTimers {
   }
 
   void end(GateMemory gate) {
-    gate.timer.ifPresent(run::dropTimer);
-    gate.timer = Optional.empty();
+    gate.timer().ifPresent(run::dropTimer);
+    gate.waitOn(Optional.empty());
   }
 }

@@ -5,6 +5,7 @@ import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.protocol.standing.StandingClaim;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.binding.Rebinding;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Requests approvals, counts decisions, and ensures that what runs is what was approved. */
 public final class Gatekeeper {
@@ -85,7 +87,7 @@ public final class Gatekeeper {
   /** Requests approval again for a step at a closed gate, unless a held step blocks that gate. */
   public void reopenIfClosed(Node waiter) {
     Optional<Node> gate =
-        waiter.gatekeeper().filter(it -> run.gate(it).state == GateMemory.State.CLOSED);
+        waiter.gatekeeper().filter(it -> run.gate(it).state() == GateMemory.State.CLOSED);
     if (gate.isPresent()
         && run.memory.follows(RuleChange.CLOSED_GATE_ASKS_AGAIN)
         && run.holds().entrySet().stream()
@@ -103,15 +105,16 @@ public final class Gatekeeper {
   /** Whether this revision of the gate's approval request is open. */
   public boolean asks(String path, int revision) {
     GateMemory gate = run.memory.gates.get(path);
-    return gate != null && gate.state == GateMemory.State.OPEN && gate.revision == revision;
+    return gate != null && gate.isOpen() && gate.revision() == revision;
   }
 
   /** Reissues an open approval request under the current policy, and discards its approvals. */
   public void askByCurrentPolicy(Node gate, Person person) {
-    ask(
-        gate,
-        run.tree.node(run.gate(gate).waiters.getFirst()),
-        List.of(Text.of("approval.asked-again-by", person.name())));
+    reissue(gate, List.of(Text.of("approval.asked-again-by", person.name())));
+  }
+
+  private void reissue(Node gate, List<Text> why) {
+    ask(gate, run.tree.node(run.gate(gate).waiters().getFirst()), why);
   }
 
   public void premiseRead() {
@@ -120,6 +123,34 @@ public final class Gatekeeper {
 
   public void close(Node gate) {
     requests.close(gate);
+  }
+
+  /** Gives up the gate's request or approval, if it has one. Its next request says why. */
+  public void invalidate(Node node, Text why) {
+    GateMemory gate = run.gate(node);
+    if (gate.asking() || gate.hasPassed()) {
+      requests.close(node);
+      gate.voidApprovals(why);
+    }
+  }
+
+  /** A reset may have lost a denial or an abort, so no decision from before it counts. */
+  public void invalidateAfterReset() {
+    new TreeMap<>(run.memory.gates)
+        .forEach((path, gate) -> {
+          if (gate.hasPassed()) {
+            gate.closeAfterReset();
+          } else if (gate.asking() && !gate.decisions().isEmpty() && !gate.waiters().isEmpty()) {
+            reissue(run.tree.node(path), List.of(GateMemory.RESET));
+          }
+        });
+  }
+
+  /** A worker has refused the step's approval, perhaps because it found other files. */
+  public void askAfterRefusal(Node node, Text why, List<Rebinding> found) {
+    Node gate = node.gatekeeper().orElseThrow();
+    run.gate(gate).contents.noteOtherFiles(found);
+    ask(gate, node, List.of(why));
   }
 
   public void check(DecisionRecord decision, Instant now, boolean late) {
@@ -133,7 +164,7 @@ public final class Gatekeeper {
   /** Whether a valid approval covers the step's current inputs. If not, requests a new one. */
   public boolean confirmInputs(Node node) {
     Node gate = node.gatekeeper().orElseThrow();
-    if (run.gate(gate).state != GateMemory.State.PASSED) {
+    if (!run.gate(gate).hasPassed()) {
       ask(gate, node, run.gate(gate).whyAskedAnew());
       return false;
     }
@@ -166,7 +197,7 @@ public final class Gatekeeper {
     StepMemory step = run.step(node);
     Node gate = node.gatekeeper().orElseThrow();
     if (run.memory.follows(RuleChange.PREVIEWED_STEP_WAITS_FOR_A_REOPENED_GATE)
-        && run.gate(gate).state != GateMemory.State.PASSED) {
+        && !run.gate(gate).hasPassed()) {
       ask(gate, node, run.gate(gate).whyAskedAnew());
       return false;
     }
@@ -192,7 +223,11 @@ public final class Gatekeeper {
     Node gate = node.gatekeeper().orElseThrow();
     var facts = approvals.approvedFacts(gate, node);
     List<Text> effects =
-        run.gate(gate).part(node.path).map(it -> it.shown().effectTexts()).orElse(List.of());
+        run.gate(gate)
+            .contents
+            .part(node.path)
+            .map(it -> it.shown().effectTexts())
+            .orElse(List.of());
     facts.ifPresent(seen -> runOn(node, seen, effects));
     return facts.isPresent();
   }
@@ -205,7 +240,7 @@ public final class Gatekeeper {
         ShortList.ofTexts(effects, KEPT_EFFECTS).stream()
             .map(it -> it.cut(LONGEST_EFFECT))
             .toList());
-    step.tries.approve(new Try.Approval(gate.path, run.gate(gate).revision));
+    step.tries.approve(new Try.Approval(gate.path, run.gate(gate).revision()));
     run.gate(gate).workedBetween(run.now, run.now);
   }
 
@@ -227,19 +262,15 @@ public final class Gatekeeper {
     run.readPremise();
     for (Map.Entry<String, GateMemory> entry : List.copyOf(run.memory.gates.entrySet())) {
       GateMemory gate = entry.getValue();
-      if (gate.asking() && !gate.waiters.isEmpty()) {
-        ask(
-            run.tree.node(entry.getKey()),
-            run.tree.node(gate.waiters.getFirst()),
-            run.alertOver().stream().toList());
+      if (gate.asking() && !gate.waiters().isEmpty()) {
+        reissue(run.tree.node(entry.getKey()), run.alertOver().stream().toList());
       }
     }
   }
 
   public List<OpenApproval> shown() {
     List<OpenApproval> shown = new ArrayList<>();
-    List<Node> open =
-        run.tree.inOrder(run.memory.gates, gate -> gate.state == GateMemory.State.OPEN);
+    List<Node> open = run.tree.inOrder(run.memory.gates, GateMemory::isOpen);
     List<ExcludedApprover> excluded = open.isEmpty() ? List.of() : ExcludedApprovers.of(run);
     for (Node node : open) {
       GateMemory gate = run.gate(node);
@@ -247,7 +278,7 @@ public final class Gatekeeper {
           gate.shown(
               node.path,
               GateDecisions.toType(run, node, gate),
-              gate.asides.stream().map(CoveredCleanup::shown).toList(),
+              gate.contents.cleanups().stream().map(CoveredCleanup::shown).toList(),
               excluded));
     }
     return shown;

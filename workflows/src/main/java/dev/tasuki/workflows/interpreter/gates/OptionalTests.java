@@ -27,13 +27,13 @@ record OptionalTests(Run run) {
   /** Skips the tests if they are the only reason that a containment would need approval. */
   void skipBeforeContainment(GateMemory gate, GateReviews reviews) {
     List<GateMemory.Part> tests =
-        gate.parts.stream().filter(part -> isAhead(run.tree.node(part.path()))).toList();
+        gate.contents.parts().stream().filter(part -> isAhead(run.tree.node(part.path()))).toList();
     List<GateMemory.Part> others =
-        gate.parts.stream().filter(part -> !tests.contains(part)).toList();
-    if (reviews.contains(gate, gate.parts) || !reviews.contains(gate, others)) {
+        gate.contents.parts().stream().filter(part -> !tests.contains(part)).toList();
+    if (reviews.contains(gate, gate.contents.parts()) || !reviews.contains(gate, others)) {
       return;
     }
-    gate.parts.removeAll(tests);
+    tests.forEach(test -> gate.contents.leaveOut(test.path()));
     for (GateMemory.Part test : tests) {
       run.over(run.tree.node(test.path()), StepState.SKIPPED, Text.of("connect.unapproved"));
     }

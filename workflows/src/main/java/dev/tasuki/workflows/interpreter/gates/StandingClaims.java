@@ -27,19 +27,20 @@ record StandingClaims(Run run, Approvals approvals, GateReviews reviews) {
   /** Returns whether the request has to wait for the answer. */
   boolean begin(Node node) {
     GateMemory gate = run.gate(node);
-    if ((gate.revision > 0 && !hasOnlyLapsed(gate))
-        || !gate.policy.orElseThrow().standing()
+    if ((gate.revision() > 0 && !hasOnlyLapsed(gate))
+        || !gate.policy().orElseThrow().standing()
         || !StandingTerms.isUnattended(run.start.body())
         || !run.memory.follows(RuleChange.STANDING_APPROVALS)) {
       return false;
     }
-    String digest = digest(node);
-    if (reviews.contains(gate, gate.parts)) {
+    String digest = approvals.complete(node).digest();
+    if (reviews.contains(gate, gate.contents.parts())) {
       return false;
     }
     List<BoundedChange> changes =
         Stream.concat(
-                gate.parts.stream().map(this::change), gate.asides.stream().map(this::cleanup))
+                gate.contents.parts().stream().map(this::change),
+                gate.contents.cleanups().stream().map(this::cleanup))
             .toList();
     run.call(
         node.path,
@@ -52,17 +53,9 @@ record StandingClaims(Run run, Approvals approvals, GateReviews reviews) {
             changes,
             new CauseDoubts(run).wasAttended(),
             new CauseDoubts(run).about(node),
-            List.copyOf(gate.bound)),
+            List.copyOf(gate.contents.bound())),
         "standing approval for " + run.templates.label(node));
     return true;
-  }
-
-  /** Completes the prepared request, and returns the digest that it would have now. */
-  String digest(Node node) {
-    GateMemory gate = run.gate(node);
-    gate.asides = approvals.asides(node, gate.parts);
-    gate.covered = approvals.covered(gate);
-    return approvals.approvalRequest(node, gate).digest();
   }
 
   private BoundedChange change(GateMemory.Part part) {
@@ -104,7 +97,7 @@ record StandingClaims(Run run, Approvals approvals, GateReviews reviews) {
 
   private boolean hasOnlyLapsed(GateMemory gate) {
     return run.memory.follows(RuleChange.WAITING_KEEPS_THE_STANDING_APPROVAL)
-        && gate.standing(gate.revision).isPresent()
+        && gate.standing(gate.revision()).isPresent()
         && !gate.differences().isEmpty()
         && gate.differences().stream()
             .allMatch(it -> it.argumentOf("approval.lapsed", 0).isPresent());
@@ -116,7 +109,7 @@ record StandingClaims(Run run, Approvals approvals, GateReviews reviews) {
    * approvers.
    */
   static Optional<Text> whyNoLonger(Run run, GateMemory gate, Node node) {
-    Optional<StandingProof> proof = gate.standing(gate.revision);
+    Optional<StandingProof> proof = gate.standing(gate.revision());
     if (proof.isEmpty()) {
       return Optional.empty();
     }

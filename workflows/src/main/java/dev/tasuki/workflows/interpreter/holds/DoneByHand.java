@@ -140,9 +140,9 @@ final class DoneByHand {
   /** A later request may cover the undo only for other inputs. */
   private void bindToApproval(Node node, StepMemory step) {
     node.gatekeeper()
-        .filter(gate -> step.tries.approval().isEmpty() && !run.gate(gate).passages.isEmpty())
+        .filter(gate -> step.tries.approval().isEmpty() && !run.gate(gate).passages().isEmpty())
         .ifPresent(gate ->
-            step.tries.approve(new Try.Approval(gate.path, run.gate(gate).passages.lastKey())));
+            step.tries.approve(new Try.Approval(gate.path, run.gate(gate).passages().lastKey())));
   }
 
   private void fill(Node node, StepMemory step, CommandRecord command) {

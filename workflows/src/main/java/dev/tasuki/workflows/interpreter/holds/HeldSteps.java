@@ -187,7 +187,7 @@ public final class HeldSteps {
   private void checkMayPassOver(CommandRecord command) {
     if (verifies(command.step())
         && !run.memory.gates.values().stream()
-            .flatMap(gate -> gate.policy.stream())
+            .flatMap(gate -> gate.policy().stream())
             .allMatch(policy -> Quorum.mayDecide(policy, command.person()))) {
       throw new RunbookException(
           RunbookError.NOT_APPROVER, Text.of("order.verification-needs-approver", command.step()));

@@ -13,7 +13,6 @@ import dev.tasuki.workflows.interpreter.context.ReplacedInputs;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.ValueText;
 import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
-import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.Hold;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
@@ -246,12 +245,8 @@ final class Retries {
   private void restartChange(StepMemory step, Node change) {
     change
         .gatekeeper()
-        .map(run::gate)
-        .filter(gate -> gate.state == GateMemory.State.PASSED)
-        .ifPresent(gate -> {
-          gate.state = GateMemory.State.CLOSED;
-          gate.voidApprovals(Text.of("run.accepted", change.path));
-        });
+        .filter(gate -> run.gate(gate).hasPassed())
+        .ifPresent(gate -> gates.invalidate(gate, Text.of("run.accepted", change.path)));
     StepMemory begun = run.step(change);
     begun.inputs.continueFrom(Optional.empty());
     restart(change, begun);

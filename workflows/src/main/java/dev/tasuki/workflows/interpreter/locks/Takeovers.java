@@ -77,7 +77,7 @@ final class Takeovers {
             .map(node -> node.path)
             .anyMatch(path ->
                 Optional.ofNullable(run.memory.gates.get(path))
-                        .filter(gate -> gate.state == GateMemory.State.OPEN)
+                        .filter(GateMemory::isOpen)
                         .isPresent()
                     || Optional.ofNullable(run.memory.forms.get(path))
                         .filter(form -> form.state == FormMemory.State.OPEN)
@@ -107,22 +107,13 @@ final class Takeovers {
 
   private void close(Node node, Text why) {
     GateMemory gate = run.gate(node);
-    switch (gate.state) {
-      case OPEN, PREPARING -> {
-        gates.close(node);
-        gate.waiters.stream()
-            .map(run.tree::node)
-            .map(run::step)
-            .filter(step -> step.phase() instanceof StepPhase.AtGate)
-            .forEach(Takeovers::again);
-        gate.voidApprovals(why);
-      }
-      case PASSED -> {
-        gate.state = GateMemory.State.CLOSED;
-        gate.voidApprovals(why);
-      }
-      case DENIED, CLOSED -> {}
-    }
+    List<String> waiters = gate.asking() ? gate.waiters() : List.of();
+    gates.invalidate(node, why);
+    waiters.stream()
+        .map(run.tree::node)
+        .map(run::step)
+        .filter(step -> step.phase() instanceof StepPhase.AtGate)
+        .forEach(Takeovers::again);
   }
 
   /** Re-enters the step, so that it requests the lock again. */

@@ -1,6 +1,9 @@
 package dev.tasuki.workflows.interpreter.state;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.common.collect.Comparators;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.protocol.approval.ApprovalRequest;
@@ -10,7 +13,6 @@ import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.protocol.approval.GateStep;
 import dev.tasuki.protocol.policy.Quorum;
 import dev.tasuki.runs.binding.BoundPart;
-import dev.tasuki.runs.binding.Rebinding;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
@@ -24,14 +26,22 @@ import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
+/**
+ * The state of one gate. Only the package {@code gates}, which has the diagram, calls its
+ * transitions and those of its {@link RequestContents}. An impossible transition throws.
+ */
 @JsonFields
 public final class GateMemory {
   public static final Text RESET = Text.of("approval.void-after-reset");
@@ -50,48 +60,26 @@ public final class GateMemory {
     CLOSED
   }
 
-  public State state = State.CLOSED;
-  public int revision;
-  public String digest = "";
-  public Optional<ApprovalRequest> question = Optional.empty();
-  public String ask = "";
-  public String risk = "";
-  public Optional<GatePolicy> policy = Optional.empty();
+  @JsonUnwrapped public final RequestContents contents = new RequestContents();
 
+  private State state = State.CLOSED;
+  private int revision;
+  private String digest = "";
+  private Optional<ApprovalRequest> question = Optional.empty();
+  private Optional<GatePolicy> policy = Optional.empty();
   private Optional<GatePolicy> passedBy = Optional.empty();
 
-  /** Steps whose previews are still awaited. */
-  public List<String> awaited = new ArrayList<>();
-
-  /** The steps that the approval request covers, in order. */
-  public List<Part> parts = new ArrayList<>();
-
-  /** The steps of the previous request, kept while the next one waits for the premise check. */
-  public List<Part> before = new ArrayList<>();
-
-  /** The undo and {@code finally} steps that the request also covers; set once it is open. */
-  public List<Aside> asides = new ArrayList<>();
-
   /** The lines of each revision of the request, kept to show approvers what has changed. */
-  public SortedMap<Integer, List<String>> asked = new TreeMap<>();
+  private final SortedMap<Integer, List<String>> asked = new TreeMap<>();
 
   /** The translatable lines of {@link #asked}, keyed by their English text. */
-  public SortedMap<String, Text> askedTexts = new TreeMap<>();
+  private final SortedMap<String, Text> askedTexts = new TreeMap<>();
 
   /** The digest of each revision. */
-  public SortedMap<Integer, String> digests = new TreeMap<>();
+  private final SortedMap<Integer, String> digests = new TreeMap<>();
 
   /** The approvals of each passed revision, which a later rollback still needs as proof. */
-  public SortedMap<Integer, Passage> passages = new TreeMap<>();
-
-  /** The steps that the digest of the open approval request covers. */
-  public List<Covered> covered = new ArrayList<>();
-
-  /** Where the steps of the latest request go, and the files that they call. */
-  public List<BoundPart> bound = new ArrayList<>();
-
-  /** What a worker has found in place of approved files, until the next request shows it. */
-  public List<Rebinding> rebound = new ArrayList<>();
+  private final SortedMap<Integer, Passage> passages = new TreeMap<>();
 
   /** Caches the Merkle tree of each revision. */
   private transient SortedMap<Integer, DigestTree> trees = new TreeMap<>();
@@ -117,10 +105,10 @@ public final class GateMemory {
       List<BoundPart> bound) {}
 
   /** The steps that wait for the answer. */
-  public List<String> waiters = new ArrayList<>();
+  private final List<String> waiters = new ArrayList<>();
 
   /** Whether a reset of the run has invalidated the approvals. */
-  public boolean resetSince;
+  private boolean resetSince;
 
   /** The reason, other than a reset, why earlier approvals are no longer valid. */
   private Optional<String> voided = Optional.empty();
@@ -129,22 +117,22 @@ public final class GateMemory {
 
   private List<String> differences = List.of();
   @Beside private List<Text> differenceTexts = List.of();
-  public List<Signed<DecisionRecord>> decisions = new ArrayList<>();
-  public Optional<Instant> opened = Optional.empty();
-  public Optional<Instant> expires = Optional.empty();
-  public Optional<Instant> passed = Optional.empty();
-  public Optional<String> timer = Optional.empty();
+  private final List<Signed<DecisionRecord>> decisions = new ArrayList<>();
+  private Optional<Instant> opened = Optional.empty();
+  private Optional<Instant> expires = Optional.empty();
+  private Optional<Instant> passed = Optional.empty();
+  private Optional<String> timer = Optional.empty();
 
   /** Present if the request is that of a rollout. */
-  public Optional<ApprovalWindow> window = Optional.empty();
+  private Optional<ApprovalWindow> window = Optional.empty();
 
   /** Until when the run has worked under the approval of a rollout, without a long standstill. */
   private Optional<Instant> worked = Optional.empty();
 
-  public int reminders;
+  private int reminders;
 
   /** Whether the first deadline has passed, and the escalation groups were paged. */
-  public boolean escalated;
+  private boolean escalated;
 
   /**
    * One step under the gate.
@@ -176,6 +164,75 @@ public final class GateMemory {
       SortedMap<String, Object> input,
       SortedMap<String, String> deferred) {}
 
+  public State state() {
+    return state;
+  }
+
+  public boolean isOpen() {
+    return state == State.OPEN;
+  }
+
+  public boolean hasPassed() {
+    return state == State.PASSED;
+  }
+
+  /** How many requests have been opened. */
+  public int revision() {
+    return revision;
+  }
+
+  /** Whether the decision is about the latest request. */
+  public boolean isMeantBy(DecisionRecord decision) {
+    return decision.revision() == revision && decision.digest().equals(digest);
+  }
+
+  /** The revision that an approver saw. Revisions that cover the same changes share a digest. */
+  public int revisionSeenBy(DecisionRecord decision) {
+    return digests.entrySet().stream()
+        .filter(it -> it.getValue().equals(decision.digest()))
+        .map(Map.Entry::getKey)
+        .reduce((one, later) -> one == decision.revision() ? one : later)
+        .orElse(decision.revision());
+  }
+
+  public Optional<List<String>> linesOf(int opened) {
+    return Optional.ofNullable(asked.get(opened));
+  }
+
+  /** The policy of the latest request, once it is known. */
+  public Optional<GatePolicy> policy() {
+    return policy;
+  }
+
+  public List<String> waiters() {
+    return List.copyOf(waiters);
+  }
+
+  public List<Signed<DecisionRecord>> decisions() {
+    return List.copyOf(decisions);
+  }
+
+  public SortedMap<Integer, Passage> passages() {
+    return Collections.unmodifiableSortedMap(passages);
+  }
+
+  public Optional<Instant> expires() {
+    return expires;
+  }
+
+  public Optional<String> timer() {
+    return timer;
+  }
+
+  public boolean canEscalate() {
+    return !escalated && !policy.orElseThrow().escalation().isEmpty();
+  }
+
+  /** When the approval lapses. Only that of a rollout can last longer than this. */
+  public Instant lapses(Supplier<Duration> validFor) {
+    return window.isPresent() ? rolloutLapses() : passed.orElseThrow().plus(validFor.get());
+  }
+
   /** Notes work under the current approval. It does not revive one that had lapsed before. */
   public void workedBetween(Instant from, Instant to) {
     if (window.isPresent() && passed.isPresent() && !from.isAfter(rolloutLapses())) {
@@ -184,23 +241,10 @@ public final class GateMemory {
   }
 
   /** When the approval of a rollout lapses, unless the run works before then. */
-  public Instant rolloutLapses() {
+  private Instant rolloutLapses() {
     Instant last = Comparators.max(passed.orElseThrow(), worked.orElse(Instant.MIN));
     return Comparators.min(
         last.plus(window.orElseThrow().standstill()), passed.get().plus(window.get().longest()));
-  }
-
-  /** Records that the current revision has passed. */
-  public void pass(Optional<StandingProof> standing) {
-    passedBy = policy;
-    passages.put(
-        revision,
-        new Passage(
-            question.orElseThrow(),
-            List.copyOf(covered),
-            List.copyOf(decisions),
-            standing,
-            List.copyOf(bound)));
   }
 
   public static DigestTree tree(List<Covered> covered) {
@@ -254,10 +298,6 @@ public final class GateMemory {
         passage.standing());
   }
 
-  public Optional<Part> part(String path) {
-    return parts.stream().filter(p -> p.path().equals(path)).findFirst();
-  }
-
   /** Who has approved the open approval request so far. */
   public List<Person> approved() {
     return decisions.stream()
@@ -283,9 +323,9 @@ public final class GateMemory {
         path,
         revision,
         digest,
-        ask,
-        Risk.ofWord(risk),
-        parts.stream().map(Part::shown).toList(),
+        contents.ask(),
+        Risk.ofWord(contents.risk()),
+        contents.parts().stream().map(Part::shown).toList(),
         policy.orElseThrow().approvals(),
         approved().stream().map(Person::name).toList(),
         Text.inEnglish(differences()),
@@ -300,7 +340,7 @@ public final class GateMemory {
         differences(),
         List.of(),
         window,
-        BoundPart.folded(bound));
+        BoundPart.folded(contents.bound()));
   }
 
   /** Who may decide here. A request that could not be prepared has no policy of its own. */
@@ -345,5 +385,127 @@ public final class GateMemory {
   /** The standing approval under which a revision has passed, if any. */
   public Optional<StandingProof> standing(int passed) {
     return Optional.ofNullable(passages.get(passed)).flatMap(Passage::standing);
+  }
+
+  // The transitions follow, in the order in which a request goes through them.
+
+  /** Begins a new request in any state. The steps that wait for an undecided one wait on. */
+  public void prepare() {
+    if (!asking()) {
+      waiters.clear();
+    }
+    state = State.PREPARING;
+    policy = Optional.empty();
+    passed = Optional.empty();
+    decisions.clear();
+    contents.clear();
+  }
+
+  public void join(String waiter) {
+    require(asking(), "take a waiting step");
+    if (!waiters.contains(waiter)) {
+      waiters.add(waiter);
+    }
+  }
+
+  public void adopt(GatePolicy found) {
+    require(isUnopened(), "get another policy");
+    policy = Optional.of(found);
+  }
+
+  /** Opens the next revision, whose lines are the sentences followed by the values. */
+  public void open(
+      ApprovalRequest request,
+      List<Text> sentences,
+      List<String> values,
+      Optional<ApprovalWindow> ofRollout,
+      Instant now) {
+    require(isUnopened() && policy.isPresent() && contents.awaited().isEmpty(), "open");
+    state = State.OPEN;
+    revision++;
+    question = Optional.of(request);
+    digest = request.digest();
+    digests.put(revision, digest);
+    sentences.forEach(sentence -> askedTexts.put(sentence.english(), sentence));
+    asked.put(
+        revision, Stream.concat(Text.inEnglish(sentences).stream(), values.stream()).toList());
+    opened = Optional.of(now);
+    window = ofRollout;
+    reminders = 0;
+    escalated = false;
+    contents.forgetOtherFiles();
+  }
+
+  public void expireAt(Instant deadline) {
+    require(isOpen(), "get a deadline");
+    expires = Optional.of(deadline);
+  }
+
+  public void waitOn(Optional<String> nextTimer) {
+    require(isOpen() || nextTimer.isEmpty(), "have a timer");
+    timer = nextTimer;
+  }
+
+  public void remind() {
+    require(isOpen(), "remind");
+    reminders++;
+  }
+
+  public void escalate() {
+    require(isOpen() && canEscalate(), "escalate");
+    escalated = true;
+    policy = policy.map(GatePolicy::escalated);
+  }
+
+  /** Counts an approval, or is denied. */
+  public void count(Signed<DecisionRecord> decision) {
+    require(isOpen(), "count a decision");
+    decisions.add(decision);
+    if (decision.body().verdict() == Verdict.DENY) {
+      state = State.DENIED;
+    }
+  }
+
+  /** Keeps the proof of the current revision for its changes and their rollback. */
+  public void pass(Optional<StandingProof> standing, Instant now) {
+    require(isOpen(), "pass");
+    state = State.PASSED;
+    passed = Optional.of(now);
+    passedBy = policy;
+    passages.put(
+        revision,
+        new Passage(
+            question.orElseThrow(),
+            contents.covered(),
+            decisions(),
+            standing,
+            List.copyOf(contents.bound())));
+  }
+
+  /** Leaves no proof, so no worker would make a change. */
+  public void passInDryRun(Instant now) {
+    require(isUnopened(), "pass without a request");
+    state = State.PASSED;
+    passed = Optional.of(now);
+  }
+
+  /** Gives up the request or the approval, in any state. */
+  public void close() {
+    state = State.CLOSED;
+  }
+
+  public void closeAfterReset() {
+    require(hasPassed(), "lose its approval");
+    state = State.CLOSED;
+    resetSince = true;
+  }
+
+  /** If one target cannot be evaluated, the gate closes, but its other lookups still return. */
+  private boolean isUnopened() {
+    return state == State.PREPARING || state == State.CLOSED;
+  }
+
+  private void require(boolean possible, String transition) {
+    checkState(possible, "This gate cannot %s. Its state is %s.", transition, state);
   }
 }

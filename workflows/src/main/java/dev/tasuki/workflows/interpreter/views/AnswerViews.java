@@ -35,9 +35,11 @@ final class AnswerViews {
   private static List<GivenAnswer> of(RunMemory memory) {
     List<GivenAnswer> answers = new ArrayList<>(memory.orders);
     memory.gates.forEach((path, gate) -> {
-      gate.passages.values().forEach(passage -> decided(path, passage.decisions(), true, answers));
-      if (!gate.passages.containsKey(gate.revision)) {
-        decided(path, gate.decisions, false, answers);
+      gate.passages()
+          .values()
+          .forEach(passage -> decided(path, passage.decisions(), true, answers));
+      if (!gate.passages().containsKey(gate.revision())) {
+        decided(path, gate.decisions(), false, answers);
       }
     });
     memory.forms.forEach((path, form) ->

@@ -78,8 +78,8 @@ final class Omissions {
 
   private static Stream<GateMemory.Covered> everCovered(GateMemory gate) {
     return Stream.concat(
-        gate.covered.stream(),
-        gate.passages.values().stream().flatMap(it -> it.covered().stream()));
+        gate.contents.covered().stream(),
+        gate.passages().values().stream().flatMap(it -> it.covered().stream()));
   }
 
   private boolean isPassedBy(Node node) {

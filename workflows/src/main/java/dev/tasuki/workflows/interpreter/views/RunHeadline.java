@@ -52,7 +52,7 @@ record RunHeadline(Run run) {
       return memory.ending.get().undo() ? RunState.UNDOING : RunState.RUNNING;
     }
     boolean asks =
-        memory.gates.values().stream().anyMatch(g -> g.state == GateMemory.State.OPEN)
+        memory.gates.values().stream().anyMatch(GateMemory::isOpen)
             || memory.forms.values().stream().anyMatch(f -> f.state == FormMemory.State.OPEN);
     boolean works = memory.pending.values().stream().anyMatch(p -> p.purpose().works());
     return asks || (!works && !memory.pending.isEmpty()) ? RunState.WAITING : RunState.RUNNING;

@@ -32,7 +32,6 @@ import dev.tasuki.workflows.interpreter.context.StepBindings;
 import dev.tasuki.workflows.interpreter.forms.Forms;
 import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
 import dev.tasuki.workflows.interpreter.holds.HeldSteps;
-import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import java.util.ArrayList;
@@ -99,8 +98,7 @@ public final class RunViews {
   public OpenItems unseen(Predicate<String> isNew) {
     List<OpenApproval> approvals = new ArrayList<>();
     run.memory.gates.forEach((path, gate) -> {
-      if (gate.state == GateMemory.State.OPEN
-          && isNew.test("question " + path + " " + gate.revision)) {
+      if (gate.isOpen() && isNew.test("question " + path + " " + gate.revision())) {
         requests.open().stream()
             .filter(it -> it.request().gate().equals(path))
             .forEach(it -> approvals.add(requests.shown(it, Fold.none(run), List.of())));

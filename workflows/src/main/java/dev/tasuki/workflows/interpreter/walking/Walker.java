@@ -21,7 +21,6 @@ import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
 import dev.tasuki.workflows.interpreter.guards.Guards;
 import dev.tasuki.workflows.interpreter.locks.Locks;
 import dev.tasuki.workflows.interpreter.protocol.Event;
-import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
@@ -168,9 +167,7 @@ public final class Walker implements Walk {
     if (wantsLocks(node) && locks.missing(node)) {
       return;
     }
-    if (node.gate().isPresent()
-        && run.gate(node).state != GateMemory.State.PASSED
-        && !gates.hasNothingToAsk(node)) {
+    if (node.gate().isPresent() && !run.gate(node).hasPassed() && !gates.hasNothingToAsk(node)) {
       run.begin(node);
       gates.ask(node, node, run.gate(node).whyAskedAnew());
       return;
@@ -214,7 +211,7 @@ public final class Walker implements Walk {
   /** Continues the step once its gate is approved. An action checks its guards after entry. */
   private void atGate(Node node) {
     gates.reopenIfClosed(node);
-    if (node.gatekeeper().filter(g -> run.gate(g).state == GateMemory.State.PASSED).isEmpty()) {
+    if (node.gatekeeper().filter(g -> run.gate(g).hasPassed()).isEmpty()) {
       return;
     }
     if (node.step instanceof Step.Action || !guards.wanted(node)) {
