@@ -208,13 +208,13 @@ final class SimulatedExecution {
   private void handleInbox() {
     while (!inbox.isEmpty() && isOpen()) {
       Event next = inbox.removeFirst();
-      boolean wasEnding = interpreter().memory().ending.isPresent();
+      boolean wasEnding = interpreter().memory().isEnding();
       List<RunOrder> orders = interpreter().handle(next, scene.now());
       state().doubts.learn(next, orders, scene.now());
       Invariant.APPROVED.require(
           !(next instanceof Event.CancelledOutside)
               || wasEnding
-              || interpreter().memory().ending.isEmpty(),
+              || !interpreter().memory().isEnding(),
           "a cancellation that nobody has signed ends a run",
           id());
       new SizeChecks(scene, id(), interpreter().memory()).check(orders);
@@ -361,6 +361,7 @@ final class SimulatedExecution {
     interpreter()
         .memory()
         .pending
+        .byId()
         .forEach((id, it) -> {
           if (it.purpose() == Purpose.CHILD) {
             database.soon(() -> temporal.cancel(it.subject()));
@@ -369,7 +370,7 @@ final class SimulatedExecution {
   }
 
   boolean wasTerminated() {
-    return !isOpen() && interpreter().memory().outcome.isEmpty();
+    return !isOpen() && interpreter().memory().outcome().isEmpty();
   }
 
   boolean wasCancelled() {
@@ -418,7 +419,7 @@ final class SimulatedExecution {
       begin();
       return;
     }
-    Set<String> pending = interpreter().memory().pending.keySet();
+    Set<String> pending = interpreter().memory().pending.byId().keySet();
     for (Entry entry : List.copyOf(history)) {
       for (RunOrder order : entry.orders) {
         if (order instanceof RunOrder.StartTimer timer && pending.contains(timer.id())) {

@@ -66,12 +66,14 @@ final class Cancellation {
 
   private void told(Text who) {
     run.note(who);
-    run.memory.ending =
-        run.memory.ending.map(ending ->
-            new RunMemory.Ending(
-                ending.outcome(),
-                ending.messageText().replace(CANCELLED, who),
-                ending.undo(),
-                ending.stop()));
+    run.memory
+        .ending()
+        .ifPresent(ending ->
+            run.memory.endAs(
+                new RunMemory.Ending(
+                    ending.outcome(),
+                    ending.messageText().replace(CANCELLED, who),
+                    ending.undo(),
+                    ending.stop())));
   }
 }

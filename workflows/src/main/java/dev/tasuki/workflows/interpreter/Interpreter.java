@@ -44,7 +44,6 @@ import dev.tasuki.workflows.interpreter.views.RunExcerpt;
 import dev.tasuki.workflows.interpreter.views.RunViews;
 import dev.tasuki.workflows.interpreter.walking.Walker;
 import dev.tasuki.workflows.run.RunOperations;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,12 +130,12 @@ public final class Interpreter {
 
   /** Whether any call or child run is in flight. Waiting for timers or users does not count. */
   public boolean busy() {
-    return run.memory.pending.values().stream().anyMatch(pending -> pending.due().isEmpty());
+    return run.memory.pending.stream().anyMatch(pending -> pending.due().isEmpty());
   }
 
   /** Whether the run is waiting for a child run, which can take arbitrarily long. */
   public boolean awaitsChildren() {
-    return !run.children().isEmpty();
+    return run.memory.pending.has(Purpose.CHILD);
   }
 
   private boolean advance(Node node) {
@@ -154,12 +153,12 @@ public final class Interpreter {
 
   /** Whether the run began on 0.5.0 or earlier, whose retries and rollbacks have known faults. */
   public boolean followsFaultyRules() {
-    return run.memory.started.isPresent()
+    return run.memory.started().isPresent()
         && !run.memory.follows(RuleChange.NO_CHANGE_BESIDE_AN_UNKNOWN_OUTCOME);
   }
 
   public Optional<Instant> alertResolved() {
-    return run.memory.alertResolved;
+    return run.memory.alertResolved();
   }
 
   public Lineage lineage() {
@@ -221,7 +220,7 @@ public final class Interpreter {
   }
 
   public boolean awaits(String call) {
-    return run.memory.pending.containsKey(call);
+    return run.memory.pending.find(call).isPresent();
   }
 
   public boolean runs(String path) {
@@ -232,11 +231,14 @@ public final class Interpreter {
   /** Maps the id of each pending call about a step to its owner, which may be an enclosing gate. */
   public SortedMap<String, String> callsAbout(String path) {
     SortedMap<String, String> calls = new TreeMap<>();
-    run.memory.pending.forEach((id, it) -> {
-      if (it.due().isEmpty() && (it.path().equals(path) || it.subject().equals(path))) {
-        calls.put(id, it.path());
-      }
-    });
+    run.memory
+        .pending
+        .byId()
+        .forEach((id, it) -> {
+          if (it.due().isEmpty() && (it.path().equals(path) || it.subject().equals(path))) {
+            calls.put(id, it.path());
+          }
+        });
     return calls;
   }
 
@@ -309,16 +311,14 @@ public final class Interpreter {
   public List<RunOrder> handle(Event event, Instant now) {
     run.now = now;
     run.orders.clear();
-    if (run.memory.outcome.isEmpty()) {
-      boolean open = run.memory.ending.isEmpty();
+    if (run.memory.outcome().isEmpty()) {
+      boolean open = !run.memory.isEnding();
       boolean stayed = !run.memory.leaves() && run.memory.follows(RuleChange.LEAVING_IS_FINAL);
       if (resting && event instanceof Event.TimerFired timer && !timesPeople(timer)) {
         fired.add(timer);
       } else {
         take(event);
-        if (!resting
-            || (open && run.memory.ending.isPresent())
-            || (stayed && run.memory.leaves())) {
+        if (!resting || (open && run.memory.isEnding()) || (stayed && run.memory.leaves())) {
           do {
             go();
           } while (run.turns.hasFreedAChange());
@@ -326,14 +326,14 @@ public final class Interpreter {
       }
       heldSteps.cancellation().sendPause();
       attempts.startDueCleanUps();
-      countIdle();
+      run.memory.time.count(run.memory.pending.works(), now);
     }
     return List.copyOf(run.orders);
   }
 
   /** Draining lasts as long as the slowest script, and an escalation cannot wait for that. */
   private boolean timesPeople(Event.TimerFired timer) {
-    var pending = run.memory.pending.get(timer.id());
+    var pending = run.memory.pending.byId().get(timer.id());
     return pending != null
         && run.memory.follows(RuleChange.REQUESTS_EXPIRE_WHILE_DRAINING)
         && (pending.purpose() == Purpose.GATE_REMINDER
@@ -343,11 +343,7 @@ public final class Interpreter {
 
   private void take(Event event) {
     switch (event) {
-      case Event.Started started -> {
-        run.memory.semantics = started.semantics();
-        run.memory.started = Optional.of(run.now);
-        run.memory.durationFrom = Optional.of(run.now);
-      }
+      case Event.Started started -> run.memory.start(started.semantics(), run.now);
       case Event.Continued _ -> run.startTimersAgain();
       case Event.Answered answered -> run.receivers.answered(answered.id(), answered.answer());
       case Event.Failed failed -> run.receivers.failed(failed.id(), failed.failure());
@@ -401,22 +397,22 @@ public final class Interpreter {
 
   /** Advances all steps as far as possible without another event. */
   private void go() {
-    if (run.memory.started.isEmpty()) {
+    if (run.memory.started().isEmpty()) {
       return;
     }
     do {
       run.again = false;
-      if (run.memory.ending.isEmpty() && !run.paused() && guards.advancePremise(walker)) {
+      if (!run.memory.isEnding() && !run.paused() && guards.advancePremise(walker)) {
         gates.premiseRead();
       }
-      if (run.memory.ending.isEmpty() && advance(run.tree.root())) {
+      if (!run.memory.isEnding() && advance(run.tree.root())) {
         atEnd();
       }
     } while (run.again);
-    if (run.memory.ending.isEmpty()) {
+    if (!run.memory.isEnding()) {
       locks.sweep();
     }
-    if (run.memory.ending.isPresent()) {
+    if (run.memory.isEnding()) {
       end.leave();
     }
   }
@@ -441,7 +437,7 @@ public final class Interpreter {
         run.end(RunState.FAILED, refusal.get(), false);
         return;
       }
-      run.memory.outputs = Optional.of(outputs);
+      run.memory.report.reachEnd(outputs);
       run.step(root)
           .result
           .markAltered(run.altered.atEnd(root, root.frame, run.runbook.definition().outputs()));
@@ -449,17 +445,6 @@ public final class Interpreter {
       run.end(RunState.DONE, message, false);
     } catch (RunbookException e) {
       run.end(RunState.FAILED, Text.of("ending.no-outputs", e.error().id(), e.text()), false);
-    }
-  }
-
-  private void countIdle() {
-    boolean idle =
-        run.memory.pending.values().stream().noneMatch(pending -> pending.purpose().works());
-    if (idle && run.memory.idleSince.isEmpty()) {
-      run.memory.idleSince = Optional.of(run.now);
-    } else if (!idle && run.memory.idleSince.isPresent()) {
-      run.memory.idle = run.memory.idle.plus(Duration.between(run.memory.idleSince.get(), run.now));
-      run.memory.idleSince = Optional.empty();
     }
   }
 }

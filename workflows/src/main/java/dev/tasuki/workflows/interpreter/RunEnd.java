@@ -19,7 +19,6 @@ import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.undo.Unwinder;
 import dev.tasuki.workflows.interpreter.views.RunResult;
 import java.util.List;
-import java.util.Optional;
 
 /** Ends a run: stops its steps, unwinds the undo stack, and issues the final order. */
 final class RunEnd {
@@ -54,11 +53,11 @@ final class RunEnd {
     if (run.memory.leaves() && run.memory.follows(RuleChange.LEAVING_IS_FINAL)) {
       run.holds().keySet().stream()
           .map(run.tree::node)
-          .filter(it -> it.aside() || run.memory.unwinding)
+          .filter(it -> it.aside() || run.memory.isUnwinding())
           .map(run::step)
           .forEach(StepMemory::dropHold);
     }
-    if (!run.memory.unwinding) {
+    if (!run.memory.isUnwinding()) {
       guards.dropPremise(walk);
       if (!walk.cancel(run.tree.root())) {
         return;
@@ -68,18 +67,17 @@ final class RunEnd {
       if (attempts.cleanUpsDelayUndo()) {
         return;
       }
-      run.memory.unwinding = true;
+      run.memory.beginToUnwind();
       attempts.releaseAbandoned();
       run.tree.body().stream()
           .filter(n -> n.gate().isPresent() && run.gate(n).asking())
           .forEach(gates::close);
     }
     // The rollback must not start while a script is still being stopped.
-    if (run.memory.pending.values().stream()
-        .anyMatch(p -> p.purpose() == Purpose.STOP_AND_RELEASE)) {
+    if (run.memory.pending.has(Purpose.STOP_AND_RELEASE)) {
       return;
     }
-    RunMemory.Ending ending = run.memory.ending.orElseThrow();
+    RunMemory.Ending ending = run.memory.ending().orElseThrow();
     boolean over = ending.leave() ? unwinder.cancel() : unwinder.advance(ending.undo());
     if (over) {
       attempts.releaseAbandoned();
@@ -88,8 +86,9 @@ final class RunEnd {
     }
     // Pending calls end with the run, so wait for those that must complete, such as a review.
     if (over
-        && run.memory.cancellation.filter(it -> it.pauseSent || it.asksSince.isPresent()).isEmpty()
-        && run.memory.pending.values().stream().noneMatch(p -> p.purpose().outlives())) {
+        && !run.memory.pause.isSent()
+        && run.memory.pause.cancelledSince().isEmpty()
+        && run.memory.pending.stream().noneMatch(p -> p.purpose().outlives())) {
       finish(ending);
     }
   }
@@ -115,20 +114,19 @@ final class RunEnd {
       step.inside.lateTimer().ifPresent(run::dropTimer);
       step.dropHold();
     }
-    run.memory.ended = Optional.of(run.now);
     locks.freeAll();
     run.orders.add(result(ending, false));
-    run.memory.remark.ifPresent(remark -> keepRemark(ending, remark));
+    run.memory.report.completeRemark(remark -> completed(remark, ending));
   }
 
   RunOrder.Finish withWarning(Text ofForgottenChanges) {
-    run.memory.leftOpen.put(LeftOpenWarnings.FORGOTTEN, ofForgottenChanges);
-    return result(run.memory.ending.orElseThrow(), true);
+    new LeftOpenWarnings(run).reportForgotten(ofForgottenChanges);
+    return result(run.memory.ending().orElseThrow(), true);
   }
 
   private RunOrder.Finish result(RunMemory.Ending ending, boolean hasForgotten) {
     RunResult computed = RunResult.of(run, ending, hasForgotten);
-    run.memory.caveat = computed.caveat();
+    run.memory.close(computed.caveat(), run.now);
     Text result = withAdvice(Run.cut(computed.message(), 1000));
     run.memory.end(
         ending.outcome(),
@@ -139,19 +137,17 @@ final class RunEnd {
     return new RunOrder.Finish(
         ending.outcome(),
         run.memory.message(),
-        StepBindings.byName(run.memory.outputs.orElse(null)),
+        StepBindings.byName(run.memory.report.outputs().orElse(null)),
         run.changes.owed(),
         run.step(run.tree.root()).result.altered(),
-        run.memory.caveat,
+        run.memory.caveat(),
         new CauseDoubts(run).handedOn(run.tree.root()));
   }
 
-  /** Keeps the {@code finish} remark with what the run adds, such as the count of failed reads. */
-  private void keepRemark(RunMemory.Ending ending, Text remark) {
-    Text whole =
-        run.ends.result(
-            new RunMemory.Ending(ending.outcome(), remark, ending.undo(), ending.leave()));
-    run.memory.finding = run.memory.finding.map(it -> it.remarking(Run.cut(whole, 1000)));
+  /** The {@code finish} remark with what the run adds, such as the count of failed reads. */
+  private Text completed(Text remark, RunMemory.Ending ending) {
+    var ofRemark = new RunMemory.Ending(ending.outcome(), remark, ending.undo(), ending.leave());
+    return Run.cut(run.ends.result(ofRemark), 1000);
   }
 
   /** Appends the advice of each change that was not undone. */

@@ -4,7 +4,6 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.protocol.pause.SwitchWaits;
-import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.SwitchScope;
@@ -15,7 +14,6 @@ import dev.tasuki.workflows.interpreter.context.StepTree;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
-import java.util.List;
 import java.util.Optional;
 
 /** Handles the commands that pause or resume this run. */
@@ -29,7 +27,7 @@ final class RunPause {
         SwitchWaits.class,
         (call, answer) -> {
           if (answer.resumed() && inherited().equals(Optional.of(call.subject()))) {
-            run.memory.pause = Optional.empty();
+            run.memory.pause.resumeWithParent();
             resumed.run();
           }
         },
@@ -54,6 +52,7 @@ final class RunPause {
   private Optional<String> inherited() {
     return run.memory
         .pause
+        .signed()
         .filter(it -> !it.name().equals(run.reference.workflowId()))
         .map(it -> it.since().toString());
   }
@@ -68,26 +67,14 @@ final class RunPause {
       throw new RunbookException(
           RunbookError.USAGE_WRONG, Text.of("pause.other-run", Run.cut(order.name(), 100)));
     }
-    if (run.memory.switchedAt.filter(at -> !order.at().isAfter(at)).isPresent()) {
+    if (run.memory.pause.isOutdated(order)) {
       throw new RunbookException(RunbookError.SWITCH_REFUSED, Text.of("pause.not-newer"));
     }
   }
 
   /** Pauses or resumes the run; its children are told. */
   void turn(Signed<SwitchRecord> signed) {
-    SwitchRecord order = signed.body();
-    run.memory.switchedAt = Optional.of(order.at());
-    run.memory.pause =
-        order.paused()
-            ? Optional.of(
-                new Pause(
-                    order.scope(),
-                    order.name(),
-                    order.person().name(),
-                    order.reason(),
-                    order.at(),
-                    List.of()))
-            : Optional.empty();
+    run.memory.pause.turn(signed.body());
     run.children().forEach(child -> run.orders.add(new RunOrder.SwitchChild(child, signed)));
     watchParent();
   }

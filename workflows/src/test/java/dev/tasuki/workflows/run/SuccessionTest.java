@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
+import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -11,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SuccessionTest {
   private static RunMemory memory(int semantics) {
     RunMemory memory = new RunMemory();
-    memory.semantics = semantics;
+    memory.start(semantics, Instant.EPOCH);
     return memory;
   }
 

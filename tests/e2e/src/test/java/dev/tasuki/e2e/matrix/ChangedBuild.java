@@ -52,12 +52,14 @@ enum ChangedBuild {
     String condition = "run.memory.follows(%s.NEXT)".formatted(RuleChange.class.getName());
     replace(
         interpreter,
-        "run.memory.durationFrom = Optional.of(run.now);",
+        "run.memory.start(started.semantics(), run.now);",
         """
-        run.memory.durationFrom = Optional.of(run.now);
-                if (%s) {
-                  run.orders.add(new RunOrder.StartTimer("next", Duration.ofDays(77), "%s"));
-                }
+        {
+          run.memory.start(started.semantics(), run.now);
+          if (%s) {
+            run.orders.add(new RunOrder.StartTimer("next", java.time.Duration.ofDays(77), "%s"));
+          }
+        }
         """
             .formatted(condition, TIMER));
     replace(

@@ -61,7 +61,7 @@ final class ActionResults {
     step.result.advise(answer.advice());
 
     step.calls.end();
-    step.resets.close();
+    step.resets.forgetBlocking();
     step.clearError();
     step.result.reportFailure(new ReportedFailures(run).in(node, answer));
     if (step.result.reportedFailure().isPresent()) {
@@ -75,7 +75,7 @@ final class ActionResults {
     }
     new CauseDoubts(run).answered(node, answer);
     if (!answer.kept() && !node.aside()) {
-      KeptFindings.take(run, node.action().action(), answer.output());
+      KeptFindings.take(run.memory, node.action().action(), answer.output(), run.now);
     }
     try {
       keep(node, step, answer);
@@ -166,7 +166,7 @@ final class ActionResults {
   void sealed(Node node, EvidenceReference reference) {
     try {
       run.step(node).result.seal(Optional.of(reference.digest()));
-      run.memory.evidence.add(
+      run.memory.report.add(
           new StoredEvidence(node.path, run.scope.title(node), reference.digest()));
       over(node, run.step(node));
     } catch (RunbookException e) {

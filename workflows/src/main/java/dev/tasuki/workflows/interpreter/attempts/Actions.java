@@ -25,7 +25,6 @@ import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 
 /** Leads an action step to its next attempt: inputs, approval, guards, time and locks. */
@@ -119,11 +118,7 @@ final class Actions {
 
   private boolean outOfTime(Node node) {
     Duration longest = run.runbook.definition().maxDuration();
-    Instant from = run.memory.durationFrom.orElse(run.now);
-    Duration waits =
-        run.memory.idleSince.map(since -> Duration.between(since, run.now)).orElse(Duration.ZERO);
-    Duration spent = Duration.between(from, run.now).minus(run.memory.idle).minus(waits);
-    if (spent.compareTo(longest) <= 0) {
+    if (run.memory.time.spent(run.now).compareTo(longest) <= 0) {
       return false;
     }
     run.ends.hold(
@@ -163,7 +158,7 @@ final class Actions {
       step.look(run.calls.look(Purpose.LOOK, node.path, node, step.inputs.values()));
       return;
     }
-    if (changes && run.memory.mayHaveLostAbort) {
+    if (changes && run.memory.losses.mayHaveLostAbort()) {
       Text why = Text.of("failover.may-be-aborted");
       run.ends.hold(node, Hold.Kind.RESET, RunbookError.RUN_RESET, why, false);
       return;

@@ -143,9 +143,10 @@ final class CleanUpCalls {
     }
     if (step.phase() instanceof StepPhase.Probing) {
       // The probe waits for the work, which only an abort or a group's timeout cuts short.
-      return run.ends.stopping(node) && run.memory.ending.map(RunMemory.Ending::stop).orElse(true);
+      return run.ends.stopping(node)
+          && run.memory.ending().map(RunMemory.Ending::stop).orElse(true);
     }
-    return run.ends.stopping(node) || (step.over() && run.memory.ending.isPresent());
+    return run.ends.stopping(node) || (step.over() && run.memory.isEnding());
   }
 
   /** Retries each cleanup before the run ends; an undo or a responder may have closed the item. */
@@ -213,7 +214,7 @@ final class CleanUpCalls {
   }
 
   private boolean undoFollows() {
-    return !run.memory.unwinding && run.memory.ending.filter(RunMemory.Ending::undo).isPresent();
+    return !run.memory.isUnwinding() && run.memory.endsWithRollback();
   }
 
   private static boolean isAskedAbout(StepMemory step) {
@@ -234,7 +235,7 @@ final class CleanUpCalls {
   }
 
   private boolean isRunning(String key) {
-    return run.memory.pending.values().stream()
+    return run.memory.pending.stream()
         .anyMatch(it -> it.purpose() == Purpose.CLEAN_UP && it.subject().equals(key));
   }
 

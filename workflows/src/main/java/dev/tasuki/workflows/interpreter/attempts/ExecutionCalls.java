@@ -34,7 +34,7 @@ final class ExecutionCalls {
   }
 
   void reserve(Node node, Duration limit) {
-    run.step(node).detached.reserve(run.memory.sequence + 1, limit);
+    run.step(node).detached.reserve(run.memory.pending.nextNumber(), limit);
     act(
         node,
         Purpose.RESERVE,

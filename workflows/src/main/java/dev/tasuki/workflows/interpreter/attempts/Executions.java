@@ -14,9 +14,9 @@ import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import dev.tasuki.workflows.interpreter.state.ExecutionMemory;
+import dev.tasuki.workflows.interpreter.state.PendingCalls.Pending;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
-import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
 import java.time.Duration;
@@ -347,9 +347,7 @@ final class Executions {
   }
 
   private boolean isTimer(String pending) {
-    return Optional.ofNullable(run.memory.pending.get(pending))
-        .flatMap(RunMemory.Pending::due)
-        .isPresent();
+    return run.memory.pending.find(pending).flatMap(Pending::due).isPresent();
   }
 
   /** Releases abandoned executions, and stops those that no responder has confirmed as done. */

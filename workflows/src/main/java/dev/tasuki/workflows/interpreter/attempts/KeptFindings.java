@@ -12,7 +12,7 @@ import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
-import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +38,8 @@ final class KeptFindings {
 
   private KeptFindings() {}
 
-  static void take(Run run, String action, Map<String, Object> output) {
-    run.memory.finding =
-        after(run.memory.finding, action, output, run.now, !run.memory.stack.isEmpty());
+  static void take(RunMemory memory, String action, Map<String, Object> output, Instant now) {
+    memory.report.revise(before -> after(before, action, output, now, !memory.stack.isEmpty()));
   }
 
   /**

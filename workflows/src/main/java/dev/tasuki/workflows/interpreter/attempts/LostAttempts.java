@@ -85,7 +85,7 @@ final class LostAttempts {
       case TOKEN -> {
         if (run.ends.stopping(node)) {
           ask(node, lost(step));
-        } else if (step.resets.open().isEmpty() && run.calls.remembered(node, step)) {
+        } else if (step.resets.blocking().isEmpty() && run.calls.remembered(node, step)) {
           repeat(node);
         } else {
           probe(node, step);
@@ -97,7 +97,7 @@ final class LostAttempts {
   }
 
   private void again(Node node) {
-    if (run.step(node).resets.open().isPresent()) {
+    if (run.step(node).resets.blocking().isPresent()) {
       resets.ask(node);
     } else {
       repeat(node);
@@ -105,7 +105,7 @@ final class LostAttempts {
   }
 
   private static Text lost(StepMemory step) {
-    if (step.resets.open().isPresent()) {
+    if (step.resets.blocking().isPresent()) {
       return Text.of("lost-attempt.after-reset");
     }
     return step.lastAnswer()
@@ -181,7 +181,7 @@ final class LostAttempts {
       settled(node);
       return;
     }
-    if (step.resets.open().isPresent()) {
+    if (step.resets.blocking().isPresent()) {
       resets.cleared(node);
       return;
     }
@@ -224,7 +224,7 @@ final class LostAttempts {
     step.tries.ruleOut(step.calls.total() == 1);
     if (run.ends.stopping(node)) {
       run.ends.stopped(node, Text.of("lost-attempt.did-not-happen", because));
-    } else if (step.resets.open().isPresent()) {
+    } else if (step.resets.blocking().isPresent()) {
       resets.cleared(node);
     } else {
       actions.attempt(node);
@@ -237,7 +237,7 @@ final class LostAttempts {
 
   /** After a reset, the question is about a forgotten attempt, and not about the latest retry. */
   static Text withReset(Text because, StepMemory step) {
-    return step.resets.open().isPresent()
+    return step.resets.blocking().isPresent()
         ? Text.join("; ", Text.of("lost-attempt.after-reset"), because)
         : because;
   }

@@ -34,15 +34,8 @@ final class Resets {
    * Records that a handler refused to act because of a reset that is not yet cleared for this step.
    */
   void seen(Node node, String reset) {
-    StepMemory step = run.step(node);
-    boolean news = run.memory.resets.add(reset);
-    long attempt = step.resets.sent().latest();
-    step.resets.notice(reset, run.now);
-    if (news) {
-      run.memory.lossFound = attempt;
-      run.memory.lossNoticed = Math.max(run.memory.lastSent, run.now.toEpochMilli());
+    if (run.memory.losses.notice(reset, run.step(node).resets, run.now)) {
       boolean failover = Failover.versionIn(reset).isPresent();
-      run.memory.mayHaveLostAbort |= failover;
       run.note(failover ? Text.of("failover.note") : Text.of("reset.note", reset));
       locks.lost();
       gates.invalidateAfterReset();
@@ -55,7 +48,7 @@ final class Resets {
    */
   boolean precedesItsChange(Node node) {
     if (!node.unwinding()
-        || run.step(node).resets.open().isEmpty()
+        || run.step(node).resets.blocking().isEmpty()
         || !run.memory.follows(RuleChange.PROBED_CLEANUP_COVERS_NO_LATER_CHANGE)) {
       return false;
     }
@@ -64,8 +57,7 @@ final class Resets {
         .map(ChangeList.ChangedStep::node)
         .filter(it -> it.inside(owner))
         .map(run::step)
-        .anyMatch(
-            it -> it.holds.doneByHand() || it.resets.sent().latest() > run.memory.lossNoticed);
+        .anyMatch(it -> it.holds.doneByHand() || run.memory.losses.hasSentSinceLoss(it.resets));
   }
 
   /** Holds a repeatable step until a responder acknowledges the reset. */
@@ -80,15 +72,15 @@ final class Resets {
 
   /**
    * Acknowledges the reset for the whole run, and resumes every step that is held for it. A step
-   * without an open reset was held only because an abort may have been lost.
+   * without a blocking reset was held only because an abort may have been lost.
    */
   void acknowledged(Node node) {
-    Optional<String> reset = run.step(node).resets.open();
-    run.memory.acknowledged.addAll(reset.stream().toList());
+    Optional<String> reset = run.step(node).resets.blocking();
+    reset.ifPresent(run.memory.losses::acknowledge);
     goOn(run.step(node));
     for (StepMemory step : List.copyOf(run.memory.steps.values())) {
       boolean waits = step.holds.current().map(h -> h.kind() == Hold.Kind.RESET).orElse(false);
-      if (waits && step.resets.open().equals(reset)) {
+      if (waits && step.resets.blocking().equals(reset)) {
         goOn(step);
       }
     }
@@ -97,13 +89,13 @@ final class Resets {
   /** Resumes the step after a probe has ruled out the change, or a responder has retried it. */
   void cleared(Node node) {
     StepMemory step = run.step(node);
-    step.resets.clear();
+    step.resets.clearBlocking();
     goOn(step);
   }
 
   /** Re-enters the step, so that its gate, if any, requests approval again. */
   private static void goOn(StepMemory step) {
-    step.resets.close();
+    step.resets.forgetBlocking();
     step.holds.close();
     step.time.dropDeadline();
     step.tries.stopDoubting();

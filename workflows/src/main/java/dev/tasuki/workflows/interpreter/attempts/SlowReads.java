@@ -72,7 +72,7 @@ final class SlowReads {
     if (isEssential(node)) {
       return workerWasSlow || failure.code() == RunbookError.TARGET_TRANSIENT;
     }
-    return workerWasSlow && run.step(node).calls.inGroup() == 1 && !run.memory.knowsCause();
+    return workerWasSlow && run.step(node).calls.inGroup() == 1 && !run.memory.report.knowsCause();
   }
 
   /** Whether a diagnosis found no cause, and may have missed it because a read timed out. */
@@ -117,8 +117,8 @@ final class SlowReads {
     return run.memory.follows(RuleChange.SLOW_READS_ARE_REPEATED_WHILE_THE_ALERT_FIRES)
         && run.start.body().diagnosesUnattended()
         && run.start.body().alert().isPresent()
-        && run.memory.alertResolved.isEmpty()
-        && run.now.isBefore(run.memory.started.orElse(run.now).plus(PATIENCE))
+        && run.memory.alertResolved().isEmpty()
+        && run.now.isBefore(run.memory.started().orElse(run.now).plus(PATIENCE))
         && isPlainRead(node)
         && !run.ends.stopping(node);
   }

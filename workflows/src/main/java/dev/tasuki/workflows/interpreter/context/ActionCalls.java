@@ -38,8 +38,7 @@ public final class ActionCalls {
   /** Assigns a unique timestamp. Call it before sending any call that may make a change. */
   public void sending(Node node) {
     if (run.tree.changes(node)) {
-      run.memory.lastSent = Math.max(run.memory.lastSent + 1, run.now.toEpochMilli());
-      run.step(node).resets.sending(run.memory.lastSent);
+      run.memory.losses.stamp(run.step(node).resets, run.now);
       run.step(node).tries.send(run.now);
     }
   }
@@ -74,7 +73,7 @@ public final class ActionCalls {
             run.reference,
             run.start.body().mode(),
             node.path,
-            step.resets.open().isPresent() ? ActionCall.ANY_GROUP : step.calls.group(),
+            step.resets.blocking().isPresent() ? ActionCall.ANY_GROUP : step.calls.group(),
             Math.max(1, step.calls.inGroup()),
             facts,
             step.inputs.hint(),
@@ -82,12 +81,10 @@ public final class ActionCalls {
             node.action().risk(),
             run.lineage,
             cleared(node, step))
-        .alertResolvedAt(run.memory.alertResolved)
+        .alertResolvedAt(run.memory.alertResolved())
         .after(step.calls.turnedAway())
         .knowing(
-            run.tree.changes(node)
-                ? step.resets.sent().afterLossFoundAt(run.memory.lossFound)
-                : SentAttempts.NONE)
+            run.tree.changes(node) ? run.memory.losses.knownTo(step.resets) : SentAttempts.NONE)
         .passing(step.holds.pass())
         .changedBy(changes(node, step));
   }
@@ -107,7 +104,7 @@ public final class ActionCalls {
   private List<String> cleared(Node node, StepMemory step) {
     SortedSet<String> cleared = step.resets.cleared();
     if (run.facts(node).repeat() == Repeat.SAFE) {
-      cleared.addAll(run.memory.acknowledged);
+      cleared.addAll(run.memory.losses.acknowledged());
     }
     return List.copyOf(cleared);
   }
@@ -115,15 +112,12 @@ public final class ActionCalls {
   /** Whether the target still knows the step's token when the next attempt reaches it. */
   public boolean remembered(Node node, StepMemory step) {
     // A reset loses the time of the token's first use, so assume the start of the run.
-    Instant since = run.memory.resets.isEmpty() ? step.calls.tokenSince().orElse(run.now) : began();
+    Instant since =
+        (run.memory.losses.any() ? run.memory.started() : step.calls.tokenSince()).orElse(run.now);
     return run.facts(node)
         .token()
         .map(life -> !run.now.plus(TO_ARRIVE).isAfter(since.plus(life)))
         .orElse(false);
-  }
-
-  private Instant began() {
-    return run.memory.started.orElse(run.now);
   }
 
   /**

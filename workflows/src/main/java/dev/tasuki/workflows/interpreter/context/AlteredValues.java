@@ -45,17 +45,19 @@ public final class AlteredValues {
 
   /** Whether anything in the run can be altered. Most runs need no tracing at all. */
   boolean arePossible() {
-    return run.memory.hasAltered || isApproximable();
+    return run.memory.hasAltered() || isApproximable();
   }
 
   private boolean isApproximable() {
     return run.memory.follows(RuleChange.VALUES_STAY_EXACT)
-        && (run.memory.hasApproximable || run.altered.parsesJson.get());
+        && (run.memory.hasApproximable() || run.altered.parsesJson.get());
   }
 
   /** Takes note of the JSON of a result, which later expressions may compute with. */
   public void received(Object json) {
-    run.memory.hasApproximable |= Approximations.arePossibleIn(json);
+    if (Approximations.arePossibleIn(json)) {
+      run.memory.receivedApproximable();
+    }
   }
 
   /** Traces an expression of a step, or a JSON tree of its expressions and templates. */
@@ -84,7 +86,7 @@ public final class AlteredValues {
     if (run.memory.follows(RuleChange.ALTERED_VALUES_ARE_REFUSED)) {
       StepMemory step = run.step(node);
       step.result.markAltered(result.from(node.path).and(step.inputs.altered().derived()));
-      run.memory.hasAltered |= !result.none();
+      run.memory.received(result);
     }
   }
 

@@ -40,7 +40,7 @@ public record CallBindings(Run run) {
           .orElseThrow()
           .withInner()
           .forEach(it -> parts.addAll(run.step(it).inputs.reached()));
-      accepted.addAll(run.memory.accepted);
+      accepted.addAll(run.memory.responders.accepted());
     }
     if (step.tries.unknown() && !isRepeatedBlindly(node)) {
       List<BoundPart> lost = latest(step.inputs.reached());

@@ -73,7 +73,7 @@ public record CauseDoubts(Run run) {
   public boolean wasAttended() {
     return run.memory.forms.values().stream().anyMatch(form -> form.revision > 0)
         || (run.memory.follows(RuleChange.WAITING_KEEPS_THE_STANDING_APPROVAL)
-            ? run.memory.attended
+            ? run.memory.responders.haveAttended()
             : run.memory.steps.values().stream().anyMatch(step -> step.holds.count() > 0));
   }
 

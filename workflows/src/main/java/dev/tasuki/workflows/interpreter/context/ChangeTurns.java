@@ -59,7 +59,7 @@ public final class ChangeTurns {
    * it.
    */
   public boolean hasFreedAChange() {
-    boolean freed = deferred && run.memory.outcome.isEmpty() && unknown().findAny().isEmpty();
+    boolean freed = deferred && run.memory.outcome().isEmpty() && unknown().findAny().isEmpty();
     deferred = false;
     return freed;
   }
@@ -68,7 +68,7 @@ public final class ChangeTurns {
   public boolean keepsTurn(Node item) {
     return run.memory.follows(RuleChange.NO_CHANGE_BESIDE_AN_UNKNOWN_OUTCOME)
         && (runsFinally(item)
-            || Stream.concat(unknown(), run.memory.guarding.flatMap(run.tree::find).stream())
+            || Stream.concat(unknown(), run.memory.guarding().flatMap(run.tree::find).stream())
                 .anyMatch(node -> node.outwards().contains(item)));
   }
 

@@ -22,7 +22,10 @@ public record ForgottenChanges(Run run) {
     IntentId own =
         IntentId.of(run.reference, run.lineage, "", new TreeMap<>(), Optional.empty(), 0);
     SortedSet<String> children = new TreeSet<>();
-    run.memory.children.forEach(child -> children.add(IntentId.ofRun(child, run.lineage)));
+    run.memory
+        .pending
+        .children()
+        .forEach(child -> children.add(IntentId.ofRun(child, run.lineage)));
     if (IntentId.inJournal(journal, own.run()).stream()
         .anyMatch(it -> !children.contains(it.run()))) {
       return true;
@@ -40,7 +43,7 @@ public record ForgottenChanges(Run run) {
   /** The journal of this side knows nothing of what the run did on the other. */
   public boolean mayPrecede(Instant failover) {
     return run.start.body().mode() == Mode.EXECUTE
-        && (run.lineage.since().isBefore(failover) || run.memory.hasFailedOver())
+        && (run.lineage.since().isBefore(failover) || run.memory.losses.hasFailedOver())
         && run.runbook.actions().values().stream().anyMatch(facts -> facts.risk().changes());
   }
 

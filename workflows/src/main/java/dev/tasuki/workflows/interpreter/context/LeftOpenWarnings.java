@@ -30,6 +30,10 @@ public record LeftOpenWarnings(Run run) {
     }
   }
 
+  public void reportForgotten(Text warning) {
+    run.memory.leftOpen.put(FORGOTTEN, warning);
+  }
+
   public void withdraw(String key) {
     run.memory.leftOpen.remove(key);
   }

@@ -3,10 +3,10 @@ package dev.tasuki.workflows.interpreter.context;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.values.altered.Alterations;
-import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.state.PendingCalls.Pending;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import java.time.Duration;
@@ -43,7 +43,7 @@ public class Outbox {
       Object input,
       Timeouts timeouts,
       String summary) {
-    String id = enter(path, purpose, subject, Optional.empty(), "");
+    String id = memory.pending.add(new Pending(path, purpose, subject, Optional.empty(), ""));
     orders.add(
         new RunOrder.Call(
             id,
@@ -62,18 +62,18 @@ public class Outbox {
     return call(path, call.purpose, subject, call.activity, call.kind, input, timeouts, summary);
   }
 
-  private SortedMap<String, RunMemory.Pending> pending(Purpose purpose) {
-    SortedMap<String, RunMemory.Pending> found = new TreeMap<>(memory.pending);
+  private SortedMap<String, Pending> pending(Purpose purpose) {
+    SortedMap<String, Pending> found = new TreeMap<>(memory.pending.byId());
     found.values().removeIf(pending -> pending.purpose() != purpose);
     return found;
   }
 
   /** Workflow ids of the children that are under way. */
   public List<String> children() {
-    return pending(Purpose.CHILD).values().stream().map(RunMemory.Pending::subject).toList();
+    return pending(Purpose.CHILD).values().stream().map(Pending::subject).toList();
   }
 
-  public void dropTimers(Purpose purpose, Predicate<RunMemory.Pending> which) {
+  public void dropTimers(Purpose purpose, Predicate<Pending> which) {
     pending(purpose).entrySet().stream()
         .filter(timer -> which.test(timer.getValue()))
         .forEach(timer -> dropTimer(timer.getKey()));
@@ -86,7 +86,8 @@ public class Outbox {
   public String timer(
       String path, Purpose purpose, String subject, Duration duration, String summary) {
     String said = cut(summary, SUMMARY_CHARACTERS);
-    String id = enter(path, purpose, subject, Optional.of(now.plus(duration)), said);
+    Optional<Instant> due = Optional.of(now.plus(duration));
+    String id = memory.pending.add(new Pending(path, purpose, subject, due, said));
     orders.add(startTimer(id, duration, said));
     return id;
   }
@@ -98,37 +99,23 @@ public class Outbox {
 
   /** Restarts pending timers with their remaining time, since continue-as-new discards them. */
   public void startTimersAgain() {
-    memory.pending.forEach((id, pending) ->
-        pending
-            .due()
-            .ifPresent(
-                due -> orders.add(startTimer(id, Duration.between(now, due), pending.summary()))));
-  }
-
-  private String enter(
-      String path, Purpose purpose, String subject, Optional<Instant> due, String summary) {
-    memory.sequence++;
-    String id =
-        (path.isEmpty() ? "run" : path)
-            + ":"
-            + Json.write(purpose).replace("\"", "")
-            + ":"
-            + memory.sequence;
-    memory.pending.put(id, new RunMemory.Pending(path, purpose, subject, due, summary));
-    return id;
+    memory
+        .pending
+        .byId()
+        .forEach((id, pending) ->
+            pending
+                .due()
+                .ifPresent(due ->
+                    orders.add(startTimer(id, Duration.between(now, due), pending.summary()))));
   }
 
   public void dropTimer(String id) {
-    if (memory.pending.remove(id) != null) {
-      orders.add(new RunOrder.CancelTimer(id));
-    }
+    memory.pending.remove(id).ifPresent(_ -> orders.add(new RunOrder.CancelTimer(id)));
   }
 
   /** Cancels a call and ignores its result. Never use it for a call that may make a change. */
   public void dropCall(String id) {
-    if (memory.pending.remove(id) != null) {
-      orders.add(new RunOrder.CancelCall(id));
-    }
+    memory.pending.remove(id).ifPresent(_ -> orders.add(new RunOrder.CancelCall(id)));
   }
 
   public String child(
@@ -139,8 +126,9 @@ public class Outbox {
       String summary,
       Alterations alteredParameters,
       Optional<Text> doubt) {
-    memory.children.add(start.workflowId());
-    String id = enter(path, Purpose.CHILD, start.workflowId(), Optional.empty(), "");
+    String id =
+        memory.pending.add(
+            new Pending(path, Purpose.CHILD, start.workflowId(), Optional.empty(), ""));
     orders.add(
         new RunOrder.StartChild(
             id, start, runbook, await, cut(summary, SUMMARY_CHARACTERS), alteredParameters, doubt));

@@ -3,7 +3,6 @@ package dev.tasuki.workflows.interpreter.context;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.state.Purpose;
-import dev.tasuki.workflows.interpreter.state.RunMemory;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -87,12 +86,12 @@ public final class Receivers {
 
   /** Delivers a result to its receiver, unless the pending entry was dropped in the meantime. */
   private void take(String id, BiConsumer<Receiver, Returned> deliver) {
-    RunMemory.Pending pending = run.memory.pending.remove(id);
-    if (pending != null) {
-      deliver.accept(
-          receiver(pending.purpose()),
-          new Returned(id, run.tree.node(pending.path()), pending.subject()));
-    }
+    run.memory
+        .pending
+        .remove(id)
+        .ifPresent(it ->
+            deliver.accept(
+                receiver(it.purpose()), new Returned(id, run.tree.node(it.path()), it.subject())));
   }
 
   private Receiver receiver(Purpose purpose) {

@@ -157,8 +157,8 @@ public final class Run extends Outbox {
 
   /** Whether a step may start work. Only undo and {@code finally} may while the run is ending. */
   public boolean goesOn(Node node) {
-    boolean open = memory.outcome.isEmpty();
-    return node.unwinding() ? open : open && memory.ending.isEmpty();
+    boolean open = memory.outcome().isEmpty();
+    return node.unwinding() ? open : open && !memory.isEnding();
   }
 
   public boolean paused() {
@@ -167,17 +167,21 @@ public final class Run extends Outbox {
 
   /** A cancellation from outside pauses the run at once, before a starter has signed that pause. */
   public Optional<Pause> pause() {
-    return memory.pause.or(() ->
-        memory
-            .cancelledSince()
-            .map(since ->
-                new Pause(
-                    SwitchScope.RUN,
-                    reference.workflowId(),
-                    Pause.BY_CANCELLATION,
-                    Pause.CANCELLED.english(),
-                    since,
-                    List.of())));
+    return memory
+        .pause
+        .signed()
+        .or(() ->
+            memory
+                .pause
+                .cancelledSince()
+                .map(since ->
+                    new Pause(
+                        SwitchScope.RUN,
+                        reference.workflowId(),
+                        Pause.BY_CANCELLATION,
+                        Pause.CANCELLED.english(),
+                        since,
+                        List.of())));
   }
 
   /** The step's target: the innermost override, or else the run's target. */
@@ -216,12 +220,15 @@ public final class Run extends Outbox {
 
   /** The notice that the run's alert has resolved, if it has. */
   public Optional<Text> alertOver() {
-    return memory.alertResolved.flatMap(at ->
-        start
-            .body()
-            .alert()
-            .map(alert ->
-                Text.of("run.alert-resolved", alert.name(), at.truncatedTo(ChronoUnit.SECONDS))));
+    return memory
+        .alertResolved()
+        .flatMap(at ->
+            start
+                .body()
+                .alert()
+                .map(alert ->
+                    Text.of(
+                        "run.alert-resolved", alert.name(), at.truncatedTo(ChronoUnit.SECONDS))));
   }
 
   /** A change whose outcome is not known: its attempt was lost, or it is still under way. */
@@ -251,7 +258,7 @@ public final class Run extends Outbox {
 
   /** Whether the step, or one inside it, has a pending call or timer other than a group timeout. */
   public boolean busy(Node node) {
-    return memory.pending.values().stream()
+    return memory.pending.stream()
         .anyMatch(pending ->
             pending.purpose() != Purpose.GROUP_LATE
                 && tree.find(pending.path()).map(n -> n.inside(node)).orElse(false));
@@ -301,7 +308,7 @@ public final class Run extends Outbox {
   public void over(Node node, StepState state, Text detail) {
     StepMemory step = step(node);
     size.changed(node.path);
-    if (!node.aside() && memory.ending.isEmpty() && lastly(node).isPresent()) {
+    if (!node.aside() && !memory.isEnding() && lastly(node).isPresent()) {
       step.leave(state, cut(detail, DETAIL_CHARACTERS));
       dropLateTimer(step);
     } else {
@@ -337,8 +344,8 @@ public final class Run extends Outbox {
 
   /** Starts to end the run. If it is already ending, the first reason is kept. */
   public void end(RunState outcome, Text message, boolean undo) {
-    if (memory.ending.isEmpty()) {
-      memory.ending = Optional.of(new RunMemory.Ending(outcome, message, undo, false));
+    if (!memory.isEnding()) {
+      memory.endAs(new RunMemory.Ending(outcome, message, undo, false));
       deferFinallyToUnwinder();
     }
   }
@@ -348,14 +355,13 @@ public final class Run extends Outbox {
     if (undo && memory.leaves() && memory.follows(RuleChange.LEAVING_IS_FINAL)) {
       return;
     }
-    Optional<RunMemory.Ending> before = memory.ending;
-    memory.ending =
-        Optional.of(
-            before
-                .map(e ->
-                    new RunMemory.Ending(
-                        e.outcome(), Text.join(" ", e.messageText(), message), undo, true))
-                .orElseGet(() -> new RunMemory.Ending(outcome, message, undo, true)));
+    memory.endAs(
+        memory
+            .ending()
+            .map(e ->
+                new RunMemory.Ending(
+                    e.outcome(), Text.join(" ", e.messageText(), message), undo, true))
+            .orElseGet(() -> new RunMemory.Ending(outcome, message, undo, true)));
     deferFinallyToUnwinder();
   }
 
@@ -392,7 +398,7 @@ public final class Run extends Outbox {
       return StepState.DENIED;
     }
     if (entered) {
-      boolean good = memory.ending.map(e -> e.outcome().good()).orElse(false);
+      boolean good = memory.ending().map(e -> e.outcome().good()).orElse(false);
       boolean cutShort =
           node.unwinding() && memory.follows(RuleChange.CLEANUP_STOPS_AT_ITS_TIMEOUT);
       return good && !cutShort ? StepState.DONE : StepState.FAILED;
@@ -440,7 +446,7 @@ public final class Run extends Outbox {
   public void proposeRendered(Node node, String runbookId, SortedMap<String, Object> values) {
     SortedMap<String, Object> parameters = start.body().forExecution(values);
     String command = StartCommandLine.of(runbookId, target(node), parameters, "");
-    memory.proposals.add(new RunProposal(runbookId, parameters, command));
+    memory.report.add(new RunProposal(runbookId, parameters, command));
   }
 
   public void note(Text note) {

@@ -168,7 +168,7 @@ public final class StepBindings {
     variable.put("runbook", run.runbook.definition().id());
     variable.put("requester", start.requester().name());
     variable.put("mode", start.mode().word());
-    variable.put("started", run.memory.started.orElse(start.at()));
+    variable.put("started", run.memory.started().orElse(start.at()));
     variable.put("reason", start.reason());
     variable.put("drill", start.occasion().map(Occasion::drill).orElse(false));
     variable.put("offered", start.occasion().flatMap(Occasion::fix).isPresent());

@@ -38,7 +38,7 @@ public final class StepEnds {
   public void stopped(Node node, Text detail) {
     StepMemory step = run.step(node);
     step.tries.stopDoubting();
-    if (node.aside() || run.memory.ending.isPresent()) {
+    if (node.aside() || run.memory.isEnding()) {
       run.over(node, step.tries.began() ? StepState.FAILED : StepState.NOT_RUN, detail);
       return;
     }
@@ -63,7 +63,7 @@ public final class StepEnds {
             && run.step(node).tries.unknown()
             && node.step instanceof Step.Action action
             && LongOperations.include(action.action())
-            && run.memory.ending.map(RunMemory.Ending::undo).orElse(true);
+            && !run.memory.endsWithoutRollback();
     if (working) {
       holdUnknown(node, Text.of("left-open.still-working"));
     }
@@ -169,7 +169,9 @@ public final class StepEnds {
     }
     StepMemory step = run.step(node);
     step.say(Run.cut(why, 500));
-    run.memory.attended |= kind != Hold.Kind.FREEZE;
+    if (kind != Hold.Kind.FREEZE) {
+      run.memory.responders.attend();
+    }
     Text shown = Run.cut(why, 1000);
     run.hold(
         node,
@@ -192,7 +194,7 @@ public final class StepEnds {
   private boolean cannotResume(Node node, Hold.Kind kind) {
     return kind == Hold.Kind.UNKNOWN
         && run.step(node).over()
-        && run.memory.ending.isPresent()
+        && run.memory.isEnding()
         && run.memory.follows(RuleChange.ENDED_FINALLY_IS_ONLY_CONFIRMED);
   }
 
@@ -235,7 +237,7 @@ public final class StepEnds {
     if (said.isEmpty()) {
       return gaps;
     }
-    return run.memory.knowsCause()
+    return run.memory.report.knowsCause()
         ? Text.join(" ", Run.cut(said, LONGEST_FINDING), gaps)
         : Text.join(" ", gaps, said);
   }
@@ -259,7 +261,7 @@ public final class StepEnds {
               && node.outwards().stream()
                   .anyMatch(it -> it.unwinding() && run.step(it).inside.late()));
     }
-    return run.memory.ending.isPresent() || timeIsUp(node);
+    return run.memory.isEnding() || timeIsUp(node);
   }
 
   private boolean timeIsUp(Node node) {

@@ -76,7 +76,7 @@ final class VisibleSteps {
   private Optional<Object> state(String id) {
     if (id.equals("run")) {
       return Optional.of(
-          run.memory.ending.map(RunMemory.Ending::outcome).orElse(RunState.DONE).word());
+          run.memory.ending().map(RunMemory.Ending::outcome).orElse(RunState.DONE).word());
     }
     return step(id).map(step -> step.state().word());
   }

@@ -48,7 +48,7 @@ final class WaysOn {
       ways.add(WayOn.ACCEPT);
     }
     boolean undoable = run.start.body().mode() != Mode.DIAGNOSE && !node.aside();
-    if (undoable && run.memory.ending.isEmpty()) {
+    if (undoable && !run.memory.isEnding()) {
       ways.add(WayOn.UNDO);
     }
     ways.add(WayOn.ABORT);

@@ -95,7 +95,7 @@ final class ApprovalRequests {
       Node node = run.tree.node(path);
       GateMemory gate = run.gate(node);
       Optional<PremiseMemory.Failure> problem = guards.premiseProblem();
-      if (gate.state() != GateMemory.State.PREPARING || run.memory.ending.isPresent()) {
+      if (gate.state() != GateMemory.State.PREPARING || run.memory.isEnding()) {
         continue;
       }
       if (problem.isPresent()) {
@@ -445,7 +445,7 @@ final class ApprovalRequests {
   void dropCallsAndTimer(Node node) {
     timers.end(run.gate(node));
     run.memory.premise.gates.remove(node.path);
-    for (var entry : List.copyOf(run.memory.pending.entrySet())) {
+    for (var entry : List.copyOf(run.memory.pending.byId().entrySet())) {
       Purpose purpose = entry.getValue().purpose();
       if (entry.getValue().path().equals(node.path)
           && (purpose == Purpose.GATE_LOOK

@@ -38,8 +38,10 @@ final class ExcludedApprovers {
     all.add(
         new ExcludedApprover(
             run.start.body().requester().name(), ExcludedApprover.Why.REQUESTER, ""));
-    run.memory.changers.forEach(
-        who -> all.add(new ExcludedApprover(who, ExcludedApprover.Why.INPUT, "")));
+    run.memory
+        .responders
+        .changers()
+        .forEach(who -> all.add(new ExcludedApprover(who, ExcludedApprover.Why.INPUT, "")));
     return List.copyOf(all);
   }
 

@@ -157,7 +157,7 @@ final class GateDecisions {
       case OPEN -> Text.of("refused.expired", path);
       case CLOSED ->
           run.memory
-              .ending
+              .ending()
               .map(ending -> Text.of("decision.run-ending", path, ending.messageText()))
               .orElseGet(() -> Text.of("refused.closed", path));
     };
@@ -203,7 +203,7 @@ final class GateDecisions {
       denied(node, decision.body());
       return;
     }
-    run.memory.mayHaveLostAbort = false;
+    run.memory.losses.ruleOutLostAbort();
     if (decision.body().breakGlass()) {
       reviews.broken(node, decision.body());
     }

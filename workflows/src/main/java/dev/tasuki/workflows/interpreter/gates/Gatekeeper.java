@@ -251,12 +251,12 @@ public final class Gatekeeper {
   public void alertResolved(Instant at) {
     if (!run.memory.follows(RuleChange.RESOLVED_ALERT_IS_HEARD)
         || run.start.body().alert().isEmpty()
-        || run.memory.alertResolved.isPresent()) {
+        || run.memory.alertResolved().isPresent()) {
       return;
     }
-    run.memory.alertResolved = Optional.of(at);
+    run.memory.resolveAlert(at);
     run.children().forEach(child -> run.orders.add(new RunOrder.TellAlertOver(child, at)));
-    if (run.memory.ending.isPresent()) {
+    if (run.memory.isEnding()) {
       return;
     }
     run.readPremise();

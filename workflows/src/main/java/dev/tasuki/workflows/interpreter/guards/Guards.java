@@ -95,12 +95,12 @@ public final class Guards {
     if (!guarded(node)) {
       return true;
     }
-    Optional<String> other = run.memory.guarding.filter(path -> !path.equals(node.path));
+    Optional<String> other = run.memory.guarding().filter(path -> !path.equals(node.path));
     if (other.isPresent()) {
       run.step(node).say(Text.of("guards.queued", other.get()));
       return false;
     }
-    run.memory.guarding = Optional.of(node.path);
+    run.memory.turnToGuardsOf(Optional.of(node.path));
     return switch (read(node, walk)) {
       case Reading.UnderWay _ -> false;
       case Reading.Passes _ -> {
@@ -181,7 +181,7 @@ public final class Guards {
   }
 
   void release() {
-    run.memory.guarding = Optional.empty();
+    run.memory.turnToGuardsOf(Optional.empty());
     run.again = true;
   }
 
@@ -195,7 +195,7 @@ public final class Guards {
     // The periodic watch yields to a requested check, and resumes after it.
     watch.advance(walk);
     boolean read = premise.advance(walk);
-    if (read && run.memory.ending.isEmpty()) {
+    if (read && !run.memory.isEnding()) {
       watch.advance(walk);
     }
     return read;

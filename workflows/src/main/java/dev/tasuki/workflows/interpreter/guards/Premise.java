@@ -34,7 +34,7 @@ final class Premise {
   boolean counts() {
     return run.hasPremise()
         && run.start.body().mode() == Mode.EXECUTE
-        && run.memory.ending.isEmpty()
+        && !run.memory.isEnding()
         && !changed(Risk.DISRUPTIVE);
   }
 

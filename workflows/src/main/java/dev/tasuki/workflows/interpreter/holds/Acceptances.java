@@ -36,7 +36,7 @@ record Acceptances(Run run, Retries retries) {
   /** It counts for every cleanup of the run that meets the same difference. */
   Text carryOut(Node node, CommandRecord command) {
     List<Rebinding> differences = run.step(node).inputs.rebound();
-    differences.forEach(it -> run.memory.accepted.add(it.onAnyHost()));
+    differences.forEach(run.memory.responders::accept);
     run.note(Text.of("bound.accepted", command.person().name(), Rebinding.inWords(differences)));
     for (String path : List.copyOf(run.holds().keySet())) {
       Node held = run.tree.node(path);

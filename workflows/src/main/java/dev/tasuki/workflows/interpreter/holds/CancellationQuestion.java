@@ -11,7 +11,6 @@ import dev.tasuki.workflows.interpreter.attempts.Attempts;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.ServiceCall;
 import dev.tasuki.workflows.interpreter.context.StepTree;
-import dev.tasuki.workflows.interpreter.state.CancellationMemory;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import java.util.List;
 import java.util.Optional;
@@ -38,18 +37,15 @@ public final class CancellationQuestion {
   /** A run that is being left as it is has nothing to ask. */
   public void ask() {
     if (!run.memory.leaves()) {
-      CancellationMemory memory = run.memory.cancellation.orElseGet(CancellationMemory::new);
-      run.memory.cancellation = Optional.of(memory);
-      memory.count++;
-      memory.asksSince = Optional.of(run.now);
+      run.memory.pause.askAboutCancellation(run.now);
     }
   }
 
   /** Ends the question, because a member or the parent has said how the run goes on. */
   public void close() {
-    if (run.memory.cancelledSince().isPresent()) {
-      run.memory.cancellation.orElseThrow().asksSince = Optional.empty();
-      if (run.memory.ending.isEmpty() || run.memory.unwinding) {
+    if (run.memory.pause.cancelledSince().isPresent()) {
+      run.memory.pause.closeQuestion();
+      if (!run.memory.isEnding() || run.memory.isUnwinding()) {
         attempts.lifted();
       }
     }
@@ -59,11 +55,9 @@ public final class CancellationQuestion {
    * Has a starter begin or end the signed pause, one call at a time so that they keep their order.
    */
   public void sendPause() {
-    boolean wanted = run.memory.cancelledSince().isPresent();
-    if (run.memory.cancellation.filter(it -> it.pauseSent != wanted).isPresent()
-        && run.memory.pending.values().stream()
-            .noneMatch(it -> it.purpose() == Purpose.PAUSE_CANCELLED)) {
-      run.memory.cancellation.get().pauseSent = wanted;
+    boolean wanted = run.memory.pause.cancelledSince().isPresent();
+    if (run.memory.pause.isSent() != wanted && !run.memory.pending.has(Purpose.PAUSE_CANCELLED)) {
+      run.memory.pause.send();
       run.call(
           StepTree.ROOT,
           ServiceCall.PAUSE_CANCELLED,
@@ -74,7 +68,8 @@ public final class CancellationQuestion {
   }
 
   boolean isAnsweredBy(CommandRecord command) {
-    return command.step().equals(HeldStep.CANCELLATION) && run.memory.cancelledSince().isPresent();
+    return command.step().equals(HeldStep.CANCELLATION)
+        && run.memory.pause.cancelledSince().isPresent();
   }
 
   void check(CommandRecord command) {
@@ -99,15 +94,16 @@ public final class CancellationQuestion {
   public Optional<HeldStep> shown() {
     Text why = Text.of("cancel.asks");
     return run.memory
+        .pause
         .cancelledSince()
         .map(since ->
             new HeldStep(
                 HeldStep.CANCELLATION,
-                run.memory.cancellation.orElseThrow().count,
+                run.memory.pause.cancellations(),
                 why.english(),
                 RunbookError.PAUSED.id(),
                 false,
-                run.memory.ending.isEmpty()
+                !run.memory.isEnding()
                     ? List.of(WayOn.RETRY, WayOn.UNDO, WayOn.ABORT)
                     : List.of(WayOn.RETRY, WayOn.ABORT),
                 since,

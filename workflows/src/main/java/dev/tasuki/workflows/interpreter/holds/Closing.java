@@ -24,7 +24,7 @@ final class Closing {
 
   /** Throws unless the run may be closed. It has no side effects. */
   void check() {
-    if (run.memory.ending.isPresent()) {
+    if (run.memory.isEnding()) {
       throw new RunbookException(RunbookError.NOT_HELD, Text.of("close.ending"));
     }
     Optional<Text> obstacle = obstacle();

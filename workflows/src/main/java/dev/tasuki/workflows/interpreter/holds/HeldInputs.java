@@ -108,7 +108,7 @@ final class HeldInputs {
       return List.of();
     }
     // If the run is ending, no later step reads the result.
-    if (run.memory.ending.isPresent() || !run.readers.any(node)) {
+    if (run.memory.isEnding() || !run.readers.any(node)) {
       return List.of();
     }
     FilledAnswer answer = answer(node);

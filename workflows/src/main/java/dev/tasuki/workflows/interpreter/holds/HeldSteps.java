@@ -26,7 +26,6 @@ import dev.tasuki.workflows.interpreter.context.ValueText;
 import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
 import dev.tasuki.workflows.interpreter.state.Hold;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
-import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.undo.Unwinder;
 import java.time.Duration;
@@ -40,7 +39,6 @@ import java.util.function.Predicate;
 
 /** Validates and carries out responders' commands for held steps. */
 public final class HeldSteps {
-  private static final int MOST_ORDERS = 20;
 
   /** The allowed clock skew between the starter and Temporal. */
   private static final Duration CLOCKS = Duration.ofSeconds(5);
@@ -79,9 +77,9 @@ public final class HeldSteps {
     if (run.clicks.told(command.clickId(), command.person()).isPresent()) {
       return;
     }
-    if (run.memory.outcome.isPresent()) {
+    if (run.memory.outcome().isPresent()) {
       throw new RunbookException(
-          RunbookError.NOT_HELD, Text.of("refused.over", run.memory.outcome.get().word()));
+          RunbookError.NOT_HELD, Text.of("refused.over", run.memory.outcome().get().word()));
     }
     boolean abort = command.wayOn() == WayOn.ABORT;
     if (run.memory.leaves() && (!abort || command.undo())) {
@@ -105,7 +103,7 @@ public final class HeldSteps {
       throw new RunbookException(
           RunbookError.PROOF_MISSING, Text.of("order.proof-not-taken", command.wayOn().word()));
     }
-    boolean undoing = run.memory.ending.map(RunMemory.Ending::undo).orElse(false);
+    boolean undoing = run.memory.endsWithRollback();
     if (abort && command.undo() && undoing && !unknownAt(command.step())) {
       throw new RunbookException(RunbookError.NOT_HELD, Text.of("order.undo-running"));
     }
@@ -136,7 +134,8 @@ public final class HeldSteps {
           Text.of("order.held-again", command.step(), hold.get().revision(), command.revision()));
     }
     // Temporal delivers the old side's commands again when it returns. They answer other holds.
-    if (run.memory.hasFailedOver() && command.at().plus(CLOCKS).isBefore(hold.get().since())) {
+    if (run.memory.losses.hasFailedOver()
+        && command.at().plus(CLOCKS).isBefore(hold.get().since())) {
       throw new RunbookException(
           RunbookError.NOT_HELD, Text.of("failover.order-too-old", command.step()));
     }
@@ -289,9 +288,11 @@ public final class HeldSteps {
       return;
     }
     attempts.forgetFreeze(command.step());
-    run.memory.mayHaveLostAbort = false;
+    run.memory.losses.ruleOutLostAbort();
     // These two steer nothing at a freeze, and any other hold counts by itself.
-    run.memory.attended |= command.wayOn() != WayOn.PASS && command.wayOn() != WayOn.RETRY;
+    if (command.wayOn() != WayOn.PASS && command.wayOn() != WayOn.RETRY) {
+      run.memory.responders.attend();
+    }
     Text answer =
         switch (command.wayOn()) {
           case RETRY -> retries.carryOut(run.tree.node(command.step()), order);
@@ -313,11 +314,7 @@ public final class HeldSteps {
   }
 
   private void remember(CommandRecord command) {
-    if (run.memory.orders.size() == MOST_ORDERS) {
-      run.memory.orders.removeFirst();
-      run.memory.ordersLeftOut++;
-    }
-    run.memory.orders.add(
+    run.memory.responders.list(
         new GivenAnswer(
             command.step(),
             command.revision(),
@@ -355,9 +352,8 @@ public final class HeldSteps {
   /** Rolls the run back, once unknown outcomes are resolved and parallel steps have finished. */
   private Text undo(CommandRecord command) {
     Text message = Text.of("run.undone", command.person().name(), command.reason());
-    if (run.memory.ending.isEmpty()
-        && run.memory.follows(RuleChange.RESULT_COMES_FROM_THE_CHANGES)) {
-      run.memory.onceUndone = Optional.of(message);
+    if (!run.memory.isEnding() && run.memory.follows(RuleChange.RESULT_COMES_FROM_THE_CHANGES)) {
+      run.memory.reportOnceUndone(message);
       message = Text.of("result.rollback-ordered", command.person().name(), command.reason());
     }
     run.end(RunState.FAILED, message, true);

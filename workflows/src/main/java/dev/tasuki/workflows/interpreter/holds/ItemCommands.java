@@ -56,7 +56,7 @@ record ItemCommands(Run run, Attempts attempts, Retries retries) {
     Node loop = item.around().orElseThrow();
     String name = run.templates.nameOrPath(item);
     if (!run.memory.follows(RuleChange.ITEMS_TAKE_COMMANDS)
-        || run.memory.ending.isPresent()
+        || run.memory.isEnding()
         || item.aside()
         || run.step(item).over()
         || run.step(item).inside.entered()
@@ -88,7 +88,7 @@ record ItemCommands(Run run, Attempts attempts, Retries retries) {
 
   private boolean hasFailedInAnItem(Node node) {
     return run.memory.follows(RuleChange.ITEMS_TAKE_COMMANDS)
-        && run.memory.ending.isEmpty()
+        && !run.memory.isEnding()
         && !node.aside()
         && !node.items().isEmpty()
         && !run.step(node).tries.unknown()

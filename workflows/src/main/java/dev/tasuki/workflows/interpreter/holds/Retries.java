@@ -17,7 +17,6 @@ import dev.tasuki.workflows.interpreter.state.Hold;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.undo.Unwinder;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -125,11 +124,11 @@ final class Retries {
     }
     if (run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
       // The responder's retry also clears the reset.
-      step.resets.clear();
+      step.resets.clearBlocking();
     }
     run.undoValues.setResultAside(node);
     step.replaceInputs(order, run.tree.changes(node));
-    run.memory.changers.add(command.person().name());
+    run.memory.responders.addChanger(command.person().name());
     noteInputs(node, command);
     restart(node, step);
   }
@@ -199,9 +198,7 @@ final class Retries {
         step.enter();
       }
       case MAX_DURATION -> {
-        run.memory.durationFrom = Optional.of(run.now);
-        run.memory.idle = Duration.ZERO;
-        run.memory.idleSince = Optional.empty();
+        run.memory.time.restart(run.now);
         step.enter();
       }
       case REBOUND -> step.enter();

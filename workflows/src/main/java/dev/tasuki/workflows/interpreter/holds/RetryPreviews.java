@@ -31,7 +31,7 @@ record RetryPreviews(Run run, Attempts attempts) {
     boolean token =
         run.inDoubt(node)
             && run.facts(node).repeat() == Repeat.TOKEN
-            && step.resets.open().isEmpty();
+            && step.resets.blocking().isEmpty();
     Repetition kind = token ? Repetition.SAME_TOKEN : Repetition.CHANGES;
     return new RetryPreview((repeats.isEmpty() ? Repetition.NOTHING : kind).word(), repeats);
   }

@@ -26,7 +26,6 @@ import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -108,9 +107,7 @@ public final class Locks {
     LockMemory lock = new LockMemory();
     lock.owner = owner;
     lock.since = run.now;
-    Instant next = run.memory.lastAsked.plusMillis(1);
-    lock.asked = run.now.isBefore(next) ? next : run.now;
-    run.memory.lastAsked = lock.asked;
+    lock.asked = run.memory.stampLockRequest(run.now);
     LockMemory lost = run.memory.locks.put(key, lock);
     if (lost != null && run.memory.follows(RuleChange.LOST_LOCK_STAYS_WITH_ITS_STEPS)) {
       lost.users().forEach(path -> share(lock, path));
@@ -346,8 +343,7 @@ public final class Locks {
 
   /** After a reset, the run may hold the lock all the same, and its changes may be in flight. */
   private void withdraw(String key, LockMemory lock) {
-    if (!run.memory.resets.isEmpty()
-        && run.memory.follows(RuleChange.LOST_LOCK_STAYS_WITH_ITS_STEPS)) {
+    if (run.memory.losses.any() && run.memory.follows(RuleChange.LOST_LOCK_STAYS_WITH_ITS_STEPS)) {
       dropTimer(key);
       lock.lost = true;
     } else {

@@ -40,7 +40,7 @@ final class Takeovers {
       throw new RunbookException(RunbookError.REASON_MISSING, Text.of("reason.lock"));
     }
     LockMemory lock = run.memory.locks.get(take.key());
-    if (lock == null || !lock.held || run.memory.outcome.isPresent()) {
+    if (lock == null || !lock.held || run.memory.outcome().isPresent()) {
       throw kept(Text.of("takeover.not-holder", Run.cut(take.key(), 200)));
     }
     if (lock.holder.isPresent()) {
@@ -48,7 +48,7 @@ final class Takeovers {
     }
     List<Node> users = users(lock);
     Optional<String> busy =
-        run.memory.pending.values().stream()
+        run.memory.pending.stream()
             .filter(pending -> pending.purpose().works())
             .flatMap(pending -> run.tree.find(pending.path()).stream())
             .filter(node -> node.aside() || users.stream().anyMatch(node::inside))

@@ -23,8 +23,8 @@ public final class ResetMemory {
     return sent;
   }
 
-  /** The reset that made a worker refuse the last attempt. */
-  public Optional<String> open() {
+  /** The reset for which a worker has refused the last attempt, until that is resolved. */
+  public Optional<String> blocking() {
     return reset;
   }
 
@@ -33,7 +33,7 @@ public final class ResetMemory {
     return new TreeSet<>(cleared);
   }
 
-  public void sending(long time) {
+  void sending(long time) {
     sent = sent.and(time);
     sentAcrossReset = false;
   }
@@ -48,16 +48,16 @@ public final class ResetMemory {
   }
 
   /** Records a reset. An attempt that spans it counts as forgotten; a probe explains only one. */
-  public void notice(String found, Instant now) {
+  void notice(String found, Instant now) {
     reset = Optional.of(found);
     sent = (sentAcrossReset ? sent.withoutLatest() : sent).examinedAt(now);
     sentAcrossReset = false;
   }
 
-  /** Allows the step to act despite the open reset. */
-  public void clear() {
+  /** Allows the step to act despite the blocking reset, also when a worker finds it again. */
+  public void clearBlocking() {
     reset.ifPresent(it -> cleared.add(it));
-    close();
+    forgetBlocking();
   }
 
   /** What a probe or a responder has said about one try does not hold for the next. */
@@ -66,7 +66,8 @@ public final class ResetMemory {
     sent = sent.examinedAt(Instant.EPOCH);
   }
 
-  public void close() {
+  /** The step no longer waits, but a worker that finds the reset again may refuse it again. */
+  public void forgetBlocking() {
     reset = Optional.empty();
   }
 }

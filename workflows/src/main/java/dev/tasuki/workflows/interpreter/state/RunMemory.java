@@ -1,23 +1,18 @@
 package dev.tasuki.workflows.interpreter.state;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.tasuki.runs.binding.Rebinding;
-import dev.tasuki.runs.finding.RunFinding;
-import dev.tasuki.runs.pause.Failover;
-import dev.tasuki.runs.pause.Pause;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.google.common.collect.Comparators;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.UndoState;
-import dev.tasuki.runs.view.parts.GivenAnswer;
-import dev.tasuki.runs.view.parts.RunProposal;
-import dev.tasuki.runs.view.parts.StoredEvidence;
 import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
-import dev.tasuki.values.type.Kept;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,162 +23,196 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The whole state of a run. It is plain data, so that continue-as-new can carry it as JSON. */
+/**
+ * The whole state of a run, which continue-as-new carries as flat JSON. It owns how the run begins
+ * and ends, and each part owns its fields. A collection is changed only by the class that its
+ * comment names.
+ */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonFields
 public final class RunMemory {
-  /** The rules version that the run started with; see {@link RuleChange}. */
-  public int semantics;
+  @JsonUnwrapped public final PendingCalls pending = new PendingCalls();
+  @JsonUnwrapped public final LossMemory losses = new LossMemory();
+  @JsonUnwrapped public final PauseMemory pause = new PauseMemory();
+  @JsonUnwrapped public final WorkTime time = new WorkTime();
+  @JsonUnwrapped public final ResponderMemory responders = new ResponderMemory();
+  @JsonUnwrapped public final ReportMemory report = new ReportMemory();
+  public final PremiseMemory premise = new PremiseMemory();
 
-  public Optional<Instant> started = Optional.empty();
-  public Optional<Instant> ended = Optional.empty();
-  public SortedMap<String, StepMemory> steps = new TreeMap<>();
-  public SortedMap<String, GateMemory> gates = new TreeMap<>();
-  public SortedMap<String, FormMemory> forms = new TreeMap<>();
-  public SortedMap<String, LockMemory> locks = new TreeMap<>();
+  // By the path of the step. Run creates an entry when it is first asked for.
+  public final SortedMap<String, StepMemory> steps = new TreeMap<>();
+  public final SortedMap<String, GateMemory> gates = new TreeMap<>();
+  public final SortedMap<String, FormMemory> forms = new TreeMap<>();
 
-  /** The time of the latest lock request. No two requests have the same time. */
-  public Instant lastAsked = Instant.EPOCH;
+  /** For {@code Locks}: the locks by their keys. */
+  public final SortedMap<String, LockMemory> locks = new TreeMap<>();
 
-  public List<StoredEvidence> evidence = new ArrayList<>();
-  public List<RunProposal> proposals = new ArrayList<>();
-
-  /** Whether any altered value has entered the run. Until then, none has to be traced. */
-  public boolean hasAltered;
-
-  /** Whether a result has had a large number, or a list with a null. */
-  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-  public boolean hasApproximable;
-
-  /** The run's outputs, encoded by {@link Kept}. */
-  public Optional<Object> outputs = Optional.empty();
-
-  /** The undo stack, in order of registration. A rollback starts from its end. */
-  public List<Undoable> stack = new ArrayList<>();
-
+  /** For {@code Locks}: the next steps of the cleanups that wait for a lock. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
-  public SortedMap<String, CleanUpMemory> cleanUps = new TreeMap<>();
+  public final SortedSet<String> cleanupsAtLocks = new TreeSet<>();
 
-  /** Warnings about what could not be closed or stopped. They share keys with {@link #cleanUps}. */
+  /** For {@code Unwinder}: what {@link #push} has registered. A rollback starts from its end. */
+  public final List<Undoable> stack = new ArrayList<>();
+
+  /** For {@code CleanUpCalls}: what attempts have left open. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
-  public SortedMap<String, Text> leftOpen = new TreeMap<>();
+  public final SortedMap<String, CleanUpMemory> cleanUps = new TreeMap<>();
 
-  /** Calls and timers that are under way, by id. */
-  public SortedMap<String, Pending> pending = new TreeMap<>();
-
-  public int sequence;
-
-  /** The timestamp that identifies the latest attempt at a change; see {@link SentAttempts}. */
-  public long lastSent;
-
-  /** The timestamp of the attempt that revealed the latest reset or history loss. */
-  public long lossFound;
-
-  /** When the run last learned of a reset or a history loss, on the scale of {@link #lastSent}. */
-  public long lossNoticed;
-
-  /** The run has learned of a failover, and nobody has approved or ordered anything since. */
-  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-  public boolean mayHaveLostAbort;
-
-  /** The next steps of the cleanups that wait for a lock. */
+  /** For {@code LeftOpenWarnings}: its warnings, which share keys with {@link #cleanUps}. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
-  public SortedSet<String> cleanupsAtLocks = new TreeSet<>();
-
-  /** The workflow ids of the children that it has started. */
-  @JsonInclude(JsonInclude.Include.NON_EMPTY)
-  public SortedSet<String> children = new TreeSet<>();
-
-  public Optional<Ending> ending = Optional.empty();
-  public boolean unwinding;
-
-  /** The result to report if a responder's rollback undoes every change. */
-  public Optional<Text> onceUndone = Optional.empty();
-
-  /** See {@link RunState#shown}. */
-  public Optional<String> caveat = Optional.empty();
-
-  /** The value of {@code verified} in the {@code finish} that ended the run, if it has one. */
-  public Optional<Boolean> verified = Optional.empty();
-
-  /** The title of the fix that the {@code finish} has named. */
-  public Optional<String> fix = Optional.empty();
-
-  /** The text that the run's {@code finish} adds to its finding. */
-  public Optional<Text> remark = Optional.empty();
-
-  /** The finding of the run's diagnoses. */
-  public Optional<RunFinding> finding = Optional.empty();
+  public final SortedMap<String, Text> leftOpen = new TreeMap<>();
 
   /**
-   * In an unattended run, why a diagnosis confirms no cause, or why a child's result is not
+   * For {@code CauseDoubts}: why a diagnosis confirms no cause, or why a child's result is not
    * covered, by the path of its step. The doubt of a parent is at the empty path.
    */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
-  public SortedMap<String, Text> doubts = new TreeMap<>();
+  public final SortedMap<String, Text> doubts = new TreeMap<>();
 
-  /** In an unattended run, what each step has diagnosed, once it has confirmed a cause. */
+  /** For {@code CauseDoubts}: what each step has diagnosed, once it has confirmed a cause. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
-  public SortedMap<String, String> confirmed = new TreeMap<>();
+  public final SortedMap<String, String> confirmed = new TreeMap<>();
 
-  /** Whether a step has needed a responder, or a responder has chosen what the run does. */
+  /** The rules version that the run started with; see {@link RuleChange}. */
+  int semantics;
+
+  private Optional<Instant> started = Optional.empty();
+  private Optional<Instant> alertResolved = Optional.empty();
+  private Instant lastAsked = Instant.EPOCH;
+  private Optional<String> guarding = Optional.empty();
+  private boolean hasAltered;
+
   @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-  public boolean attended;
+  private boolean hasApproximable;
 
-  public Optional<RunState> outcome = Optional.empty();
+  private Optional<Ending> ending = Optional.empty();
+  private boolean unwinding;
+  private Optional<Text> onceUndone = Optional.empty();
+  private Optional<Instant> ended = Optional.empty();
+  private Optional<String> caveat = Optional.empty();
+  private Optional<RunState> outcome = Optional.empty();
+
   private String message = "";
   @Beside private Text messageText = Text.EMPTY;
 
-  /** The reply to each click, keyed by click and user, so that a resent click counts once. */
-  public SortedMap<String, String> clicks = new TreeMap<>();
+  /** For {@code Clicks}: the reply to each click, so that a resent click counts once. */
+  public final SortedMap<String, String> clicks = new TreeMap<>();
 
   /** The translatable form of {@link #clicks}. Earlier releases kept only the English. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
-  public SortedMap<String, Text> clickTexts = new TreeMap<>();
-
-  /** The latest commands of responders, for display only. */
-  public List<GivenAnswer> orders = new ArrayList<>();
-
-  /** The number of older commands dropped from {@link #orders}. */
-  public int ordersLeftOut;
+  public final SortedMap<String, Text> clickTexts = new TreeMap<>();
 
   private List<String> notes = List.of();
   @Beside private List<Text> noteTexts = List.of();
 
-  /** The users who have overridden an input, and so are excluded from later approvals. */
-  public SortedSet<String> changers = new TreeSet<>();
+  public Optional<Instant> started() {
+    return started;
+  }
+
+  public void start(int rules, Instant now) {
+    checkState(started.isEmpty(), "The run has started already.");
+    semantics = rules;
+    started = Optional.of(now);
+    time.start(now);
+  }
+
+  public Optional<Instant> alertResolved() {
+    return alertResolved;
+  }
+
+  public void resolveAlert(Instant at) {
+    alertResolved = Optional.of(at);
+  }
+
+  /** Returns the time of a new lock request. No two requests have the same time. */
+  public Instant stampLockRequest(Instant now) {
+    lastAsked = Comparators.max(now, lastAsked.plusMillis(1));
+    return lastAsked;
+  }
 
   /** The step whose guards are being read; others wait for it. */
-  public Optional<String> guarding = Optional.empty();
+  public Optional<String> guarding() {
+    return guarding;
+  }
 
-  public PremiseMemory premise = new PremiseMemory();
+  public void turnToGuardsOf(Optional<String> step) {
+    guarding = step;
+  }
 
-  /** The other places and files that approvers have accepted for cleanups. */
-  public List<Rebinding> accepted = new ArrayList<>();
+  /** Whether any altered value has entered the run. Until then, none has to be traced. */
+  public boolean hasAltered() {
+    return hasAltered;
+  }
 
-  /** When the run's alert resolved. */
-  public Optional<Instant> alertResolved = Optional.empty();
+  public void received(Alterations ofResult) {
+    hasAltered |= !ofResult.none();
+  }
 
-  /** The resets that handlers have seen. */
-  public SortedSet<String> resets = new TreeSet<>();
+  /** Whether a result has had a large number, or a list with a null. */
+  public boolean hasApproximable() {
+    return hasApproximable;
+  }
 
-  /** The resets that a responder has acknowledged. They no longer block repeatable steps. */
-  public SortedSet<String> acknowledged = new TreeSet<>();
+  public void receivedApproximable() {
+    hasApproximable = true;
+  }
 
-  public Optional<Pause> pause = Optional.empty();
+  public Optional<Ending> ending() {
+    return ending;
+  }
 
-  public Optional<CancellationMemory> cancellation = Optional.empty();
+  public boolean isEnding() {
+    return ending.isPresent();
+  }
 
-  /** The time of the latest command to pause or resume the run. */
-  public Optional<Instant> switchedAt = Optional.empty();
+  public boolean endsWithRollback() {
+    return ending.filter(Ending::undo).isPresent();
+  }
 
-  /** Time spent waiting for users, which max-duration does not count. */
-  public Duration idle = Duration.ZERO;
+  /** Decides how the run is going to end, or revises that. */
+  public void endAs(Ending how) {
+    checkState(outcome.isEmpty(), "The run has ended already.");
+    ending = Optional.of(how);
+  }
 
-  public Optional<Instant> idleSince = Optional.empty();
+  /** The result to report if a responder's rollback undoes every change. */
+  public Optional<Text> onceUndone() {
+    return onceUndone;
+  }
 
-  /** The time from which max-duration is measured. */
-  public Optional<Instant> durationFrom = Optional.empty();
+  public void reportOnceUndone(Text result) {
+    onceUndone = Optional.of(result);
+  }
+
+  /** Whether the steps of the body have stopped, so that the undo stack is being worked off. */
+  public boolean isUnwinding() {
+    return unwinding;
+  }
+
+  public void beginToUnwind() {
+    checkState(isEnding(), "Only a run that is ending can unwind.");
+    unwinding = true;
+  }
+
+  public Optional<Instant> ended() {
+    return ended;
+  }
+
+  /** See {@link RunState#shown}. */
+  public Optional<String> caveat() {
+    return caveat;
+  }
+
+  public Optional<RunState> outcome() {
+    return outcome;
+  }
+
+  /** A warning about lost changes can revise the caveat of a run that has ended. */
+  public void close(Optional<String> withCaveat, Instant now) {
+    checkState(unwinding, "A run has to unwind before it ends.");
+    ended = ended.or(() -> Optional.of(now));
+    caveat = withCaveat;
+  }
 
   public void inheritDoubt(Text ofParent) {
     doubts.put("", ofParent);
@@ -246,26 +275,9 @@ public final class RunMemory {
     }
   }
 
-  /** A pending call, child run or timer. Only a timer has {@code due} and {@code summary}. */
-  public record Pending(
-      String path, Purpose purpose, String subject, Optional<Instant> due, String summary) {}
-
   /** Whether the rules that the run began with have this change. */
   public boolean follows(RuleChange change) {
     return semantics >= change.since();
-  }
-
-  /** Since when the run asks what a cancellation from outside is to mean. */
-  public Optional<Instant> cancelledSince() {
-    return cancellation.flatMap(it -> it.asksSince);
-  }
-
-  public boolean awaitsChild() {
-    return pending.values().stream().anyMatch(it -> it.purpose() == Purpose.CHILD);
-  }
-
-  public boolean knowsCause() {
-    return finding.filter(it -> !it.causes().isEmpty()).isPresent();
   }
 
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
@@ -324,10 +336,5 @@ public final class RunMemory {
   /** A step can then still be held while the {@code finally} of another one runs. */
   public boolean endsWithoutRollback() {
     return ending.filter(it -> !it.undo()).isPresent();
-  }
-
-  /** Whether a worker has told the run of a failover. */
-  public boolean hasFailedOver() {
-    return resets.stream().anyMatch(it -> Failover.versionIn(it).isPresent());
   }
 }

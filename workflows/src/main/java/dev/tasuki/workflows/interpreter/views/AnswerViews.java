@@ -24,7 +24,7 @@ final class AnswerViews {
   static RunView addTo(RunView view, RunMemory memory) {
     List<GivenAnswer> all = of(memory);
     int from = Math.max(0, all.size() - MOST);
-    int leftOut = from + memory.ordersLeftOut;
+    int leftOut = from + memory.responders.commandsLeftOut();
     List<Text> notes = new ArrayList<>(view.progress().noteTexts());
     if (leftOut > 0) {
       notes.add(Text.of("answers.not-listed", leftOut));
@@ -33,7 +33,7 @@ final class AnswerViews {
   }
 
   private static List<GivenAnswer> of(RunMemory memory) {
-    List<GivenAnswer> answers = new ArrayList<>(memory.orders);
+    List<GivenAnswer> answers = new ArrayList<>(memory.responders.commands());
     memory.gates.forEach((path, gate) -> {
       gate.passages()
           .values()

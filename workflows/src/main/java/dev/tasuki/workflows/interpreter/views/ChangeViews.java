@@ -37,10 +37,10 @@ record ChangeViews(Run run) {
 
   /** The changes that have begun. The {@link ChangeList} gets each with its first answer. */
   List<RunChange> underWay() {
-    if (run.memory.outcome.isPresent() || run.start.body().mode() != Mode.EXECUTE) {
+    if (run.memory.outcome().isPresent() || run.start.body().mode() != Mode.EXECUTE) {
       return List.of();
     }
-    return run.memory.pending.values().stream()
+    return run.memory.pending.stream()
         .flatMap(it -> run.tree.find(it.path()).stream())
         .filter(this::isUnderWay)
         .distinct()

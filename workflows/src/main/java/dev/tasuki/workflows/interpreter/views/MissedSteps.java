@@ -103,7 +103,7 @@ record MissedSteps(Run run, ItemStates states) {
     if (!step.state().bad() || step.error().equals(Optional.of(RunbookError.TARGET_UNCONFIGURED))) {
       return false;
     }
-    return run.memory.outputs.isPresent()
+    return run.memory.report.outputs().isPresent()
         ? matters(node)
         : run.tree.detached(node) && node.outwards().stream().anyMatch(Node::item);
   }

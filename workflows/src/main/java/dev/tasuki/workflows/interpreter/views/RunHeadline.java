@@ -33,29 +33,29 @@ record RunHeadline(Run run) {
 
   RunState state() {
     RunMemory memory = run.memory;
-    if (memory.outcome.isPresent()) {
-      return memory.outcome.get();
+    if (memory.outcome().isPresent()) {
+      return memory.outcome().get();
     }
-    if (memory.cancelledSince().isPresent()) {
+    if (memory.pause.cancelledSince().isPresent()) {
       return RunState.HELD;
     }
     if (run.paused()) {
       return RunState.PAUSED;
     }
-    if (!run.holds().isEmpty() && (memory.ending.isEmpty() || settledButHeld())) {
+    if (!run.holds().isEmpty() && (!memory.isEnding() || settledButHeld())) {
       return RunState.HELD;
     }
     if (stopped().isPresent()) {
       return RunState.PAUSED;
     }
-    if (memory.ending.isPresent()) {
-      return memory.ending.get().undo() ? RunState.UNDOING : RunState.RUNNING;
+    if (memory.isEnding()) {
+      return memory.ending().get().undo() ? RunState.UNDOING : RunState.RUNNING;
     }
     boolean asks =
         memory.gates.values().stream().anyMatch(GateMemory::isOpen)
             || memory.forms.values().stream().anyMatch(f -> f.state == FormMemory.State.OPEN);
-    boolean works = memory.pending.values().stream().anyMatch(p -> p.purpose().works());
-    return asks || (!works && !memory.pending.isEmpty()) ? RunState.WAITING : RunState.RUNNING;
+    boolean waits = !memory.pending.works() && !memory.pending.byId().isEmpty();
+    return asks || waits ? RunState.WAITING : RunState.RUNNING;
   }
 
   /** Returns a step that a pause blocks. */
@@ -71,16 +71,17 @@ record RunHeadline(Run run) {
     Text why =
         run.memory
             .pause
+            .signed()
             .map(Pause::withWayOn)
             .or(() -> stopped().map(StepMemory::detail))
             .orElse(Text.EMPTY);
-    boolean undo = run.memory.ending.filter(RunMemory.Ending::undo).isPresent();
+    boolean undo = run.memory.endsWithRollback();
     return Text.of("paused.now", undo ? Text.of("pause.undo-follows", why) : why);
   }
 
   /** Whether a run that is ending has nothing in progress, and so waits for a responder. */
   private boolean settledButHeld() {
-    return run.memory.pending.isEmpty();
+    return run.memory.pending.byId().isEmpty();
   }
 
   Text wrong(OpenItems open) {
@@ -89,19 +90,19 @@ record RunHeadline(Run run) {
     run.start.body().alert().map(AlertOrigin::inWords).map(Text::literal).ifPresent(wrong::add);
     run.alertOver().ifPresent(wrong::add);
     open.held().forEach(hold -> wrong.add(Text.join(": ", hold.path(), hold.whyText())));
-    if (run.memory.ending.isPresent() && !run.memory.ending.get().outcome().good()) {
+    if (run.memory.isEnding() && !run.memory.ending().get().outcome().good()) {
       wrong.add(
           run.memory
-              .onceUndone
+              .onceUndone()
               .filter(run.memory.message()::equals)
-              .orElse(run.memory.ending.get().messageText()));
+              .orElse(run.memory.ending().get().messageText()));
     }
     return Run.cut(Text.join(" · ", wrong), 1000);
   }
 
   Text now(OpenItems open, RunState state) {
-    if (run.memory.outcome.isPresent()) {
-      return Text.of("now.ended", run.memory.outcome.get().word(), run.memory.message());
+    if (run.memory.outcome().isPresent()) {
+      return Text.of("now.ended", run.memory.outcome().get().word(), run.memory.message());
     }
     if (state == RunState.HELD && open.held().isEmpty()) {
       return Text.of("now.held-elsewhere", run.holds().size());
@@ -158,7 +159,7 @@ record RunHeadline(Run run) {
 
   /** The first step with pending work. Steps that are unwinding come first. */
   Optional<Node> active() {
-    return run.memory.pending.values().stream()
+    return run.memory.pending.stream()
         .filter(p -> p.purpose() != Purpose.GROUP_LATE)
         .flatMap(p -> run.tree.find(p.path()).stream())
         .filter(n -> !n.root())

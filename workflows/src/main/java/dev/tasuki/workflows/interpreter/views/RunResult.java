@@ -54,7 +54,7 @@ public record RunResult(Text message, Optional<String> caveat) {
           Optional.of(Text.sentences(remarks))
               .filter(_ -> !remarks.isEmpty())
               .map(it ->
-                  run.memory.outputs.isPresent()
+                  run.memory.report.outputs().isPresent()
                       ? Text.of("result.sentence", it)
                       : remarked(said, it))
               .orElse(said),
@@ -113,8 +113,8 @@ public record RunResult(Text message, Optional<String> caveat) {
       parts.add(Text.of("result.children"));
     } else if (left.isEmpty()) {
       return run.memory
-          .onceUndone
-          .filter(_ -> !hasForgotten && !run.memory.ending.orElseThrow().stop())
+          .onceUndone()
+          .filter(_ -> !hasForgotten && !run.memory.ending().orElseThrow().stop())
           .map(undone -> all.isEmpty() ? remarked(said, Text.of("result.nothing-to-undo")) : undone)
           .orElse(said);
     }

@@ -260,7 +260,7 @@ public final class RunViews {
         run.runbook.definition().title(),
         start.target(),
         details(start),
-        new RunProgress(state, run.memory.ended, wrong, now, notes)
+        new RunProgress(state, run.memory.ended(), wrong, now, notes)
             .withUnderWay(this.changes.underWay()),
         items,
         changes,
@@ -285,7 +285,7 @@ public final class RunViews {
         start.reason(),
         start.parameters(),
         start.alert(),
-        run.memory.started.orElse(start.at()),
+        run.memory.started().orElse(start.at()),
         start.bundle(),
         start.occasion().flatMap(Occasion::triage),
         start.agent(),
@@ -295,15 +295,16 @@ public final class RunViews {
 
   private RunResults results(StartRecord start, RunState state) {
     return new RunResults(
-        run.memory.evidence,
-        run.memory.proposals,
-        StepBindings.byName(run.memory.outputs.map(o -> Values.toJson(Kept.read(o))).orElse(null)),
-        run.memory.verified.filter(_ -> state == RunState.DONE),
-        run.memory.finding.or(() -> start.origin().flatMap(FixOrigin::parts)),
-        run.memory.fix,
+        run.memory.report.evidence(),
+        run.memory.report.proposals(),
+        StepBindings.byName(
+            run.memory.report.outputs().map(o -> Values.toJson(Kept.read(o))).orElse(null)),
+        run.memory.report.verified().filter(_ -> state == RunState.DONE),
+        run.memory.report.finding().or(() -> start.origin().flatMap(FixOrigin::parts)),
+        run.memory.report.fix(),
         state == RunState.DONE && start.mode() != Mode.EXECUTE && run.runbook.onlyReads()
             ? List.of(UnavailableFix.onlyReads(run.runbook.definition().id()))
             : List.of(),
-        run.memory.caveat);
+        run.memory.caveat());
   }
 }

@@ -168,7 +168,7 @@ final class ChildSteps {
     Text said = ending(end);
     if (end.outcome().good()) {
       run.over(node, StepState.DONE, said);
-    } else if (run.memory.ending.isPresent()) {
+    } else if (run.memory.isEnding()) {
       run.over(node, StepState.FAILED, said);
     } else if (run.ends.stopping(node)) {
       run.ends.stopped(node, said);

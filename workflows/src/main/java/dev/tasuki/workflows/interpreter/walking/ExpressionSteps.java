@@ -89,15 +89,15 @@ final class ExpressionSteps {
       if (verified.equals(Optional.of(false))) {
         message = Text.of("run.unverified", message);
       }
-      if (run.memory.ending.isEmpty()) {
-        run.memory.verified = verified;
-        run.memory.fix =
+      if (!run.memory.isEnding()) {
+        run.memory.report.finish(
+            verified,
             finish
                 .fix()
                 .map(title -> Expressions.report(title, run.scope.of(node)))
                 .or(() -> offer.map(it -> inLanguageOf(finish, it.title())))
                 .map(title -> Text.literal(title).oneLine().cut(LONGEST_FIX).english())
-                .filter(title -> !title.isBlank());
+                .filter(title -> !title.isBlank()));
       }
       if (finish.next().isPresent()) {
         run.propose(node, run.templates.text(node, finish.next().get()), finish.with());

@@ -31,19 +31,19 @@ final class FinishFindings {
 
   /** Stores the finding and the remark, and returns the run's final message. */
   Text ending(Node node, FinishFinding finding, String message) {
-    boolean counts = run.memory.ending.isEmpty();
+    boolean counts = !run.memory.isEnding();
     return switch (finding) {
       case FinishFinding.OfDiagnoses(String language) -> {
         if (counts) {
-          run.memory.remark = Optional.of(Text.literal(message.strip()));
+          run.memory.report.remark(Text.literal(message.strip()));
         }
         yield Text.literal(afterParagraphs(message, Locale.of(language)));
       }
       case FinishFinding.Stated stated -> {
         if (counts) {
           RunFinding found = stated(stated, run.scope.of(node));
-          run.memory.finding = Optional.of(run.memory.finding.map(found::and).orElse(found));
-          run.memory.remark = Optional.of(Text.EMPTY);
+          run.memory.report.revise(before -> Optional.of(before.map(found::and).orElse(found)));
+          run.memory.report.remark(Text.EMPTY);
         }
         yield Text.literal(message.isEmpty() ? paragraph(stated, run.scope.of(node)) : message);
       }
@@ -70,7 +70,7 @@ final class FinishFindings {
   }
 
   private String paragraphs(Locale language) {
-    return run.memory.finding.stream()
+    return run.memory.report.finding().stream()
         .flatMap(it -> it.texts().stream())
         .map(it -> it.in(language))
         .filter(it -> !it.isEmpty())

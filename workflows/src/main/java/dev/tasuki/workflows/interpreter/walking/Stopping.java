@@ -121,8 +121,7 @@ final class Stopping {
 
   /** A branch that this walk has already passed may wait at the same gate, and must ask again. */
   private void wakeOthersAtTheGate() {
-    run.again |=
-        run.memory.ending.isEmpty() && run.memory.follows(RuleChange.CLOSED_GATE_ASKS_AGAIN);
+    run.again |= !run.memory.isEnding() && run.memory.follows(RuleChange.CLOSED_GATE_ASKS_AGAIN);
   }
 
   private boolean guarding(Node node, StepMemory step) {
@@ -130,8 +129,8 @@ final class Stopping {
     for (Node guard : run.tree.guards(node)) {
       stopped &= cancel(guard);
     }
-    if (run.memory.guarding.equals(Optional.of(node.path))) {
-      run.memory.guarding = Optional.empty();
+    if (run.memory.guarding().equals(Optional.of(node.path))) {
+      run.memory.turnToGuardsOf(Optional.empty());
     }
     return stopped && rested(step);
   }
@@ -146,7 +145,7 @@ final class Stopping {
       leaveChild(step, call);
       return false;
     }
-    boolean stop = run.memory.ending.map(RunMemory.Ending::stop).orElse(true);
+    boolean stop = run.memory.ending().map(RunMemory.Ending::stop).orElse(true);
     if (stop && !step.calls.cancelling()) {
       step.calls.cancel();
       step.say(Text.of("stopping.awaits-outcome"));
@@ -159,7 +158,9 @@ final class Stopping {
   private void leaveChild(StepMemory step, String call) {
     if (step.child.leave()) {
       step.say(Text.of("stopping.awaits-child"));
-      Optional.ofNullable(run.memory.pending.get(call))
+      run.memory
+          .pending
+          .find(call)
           .ifPresent(child -> run.orders.add(new RunOrder.LeaveChild(call, child.subject())));
     }
   }
@@ -172,14 +173,14 @@ final class Stopping {
     boolean changesFollow =
         run.memory.follows(RuleChange.NO_CHANGE_BESIDE_AN_UNKNOWN_OUTCOME)
             ? !run.memory.leaves()
-            : run.memory.ending.map(RunMemory.Ending::undo).orElse(true);
+            : !run.memory.endsWithoutRollback();
     if (!step.tries.unknown() || !changesFollow) {
       boolean failed = step.holds.current().filter(it -> it.kind() == Hold.Kind.STEP).isPresent();
       if (step.holds.current().filter(it -> it.kind() == Hold.Kind.GATE).isPresent()) {
         wakeOthersAtTheGate();
       }
       step.holds.close();
-      if (run.memory.ending.isEmpty()) {
+      if (!run.memory.isEnding()) {
         if (failed
             && step.tries.began()
             && run.memory.follows(RuleChange.GROUP_RETRY_BEGINS_A_NEW_TRY)) {
