@@ -137,7 +137,10 @@ public final class ActionActivity implements DynamicActivity {
         : answer;
   }
 
-  /** A failure of the whole leaves open what the calls have done, once any has begun. */
+  /**
+   * Runs the calls of several loop items in one activity. If the activity itself fails after they
+   * have begun, the outcome of each change in it is unknown.
+   */
   private SharedAnswer runShared(
       ActivityTask task, String name, EncodedValues arguments, SharedActivity.Threads threads) {
     ActionPhase phase = ActionPhase.of(name);

@@ -19,12 +19,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The project in which the command was typed. It decides which saved runs are its own. */
+/**
+ * The project in which the command was typed. It decides which saved runs of the same command are
+ * its own. The first row that applies to a run counts.
+ *
+ * <pre>
+ *   the run's file   what else is known                                    match
+ *   same path        another runbook and another repository                OTHER
+ *   same path        another runbook, repository, settings or directory    UNSURE
+ *   same path                                                              SAME
+ *   other path       another runbook or another repository                 OTHER
+ *   other path       still there, other text, and no shared repository     OTHER
+ *   other path       other settings                                        UNSURE
+ *   other path       in CI, and the same repository                        SAME
+ *   other path       gone, and the same text                               SAME
+ *   other path                                                             UNSURE
+ * </pre>
+ */
 final class TypedProject {
-  /** Whose a saved run is, the closest first. */
+  /** Whether a saved run belongs to this project. Of several, the best match is continued. */
   enum Match {
     SAME,
-    /** The user has to say. */
+    /** The user is asked before the run is continued. */
     UNSURE,
     OTHER
   }
@@ -56,27 +72,42 @@ final class TypedProject {
   }
 
   Match match(SavedRun run) {
-    if (!invocation.repeats(run.invocation()) || isOtherProject(run)) {
+    if (!invocation.repeats(run.invocation())) {
+      return Match.OTHER;
+    }
+    return isElsewhere(run) ? matchAtOtherPath(run) : matchAtSamePath(run);
+  }
+
+  /** The runbook or the repository may have been renamed, and a new run would repeat changes. */
+  private Match matchAtSamePath(SavedRun run) {
+    if (isOtherRunbook(run) && isOtherRepository(run)) {
       return Match.OTHER;
     }
     return doubts(run).isEmpty() ? Match.SAME : Match.UNSURE;
   }
 
-  private boolean isOtherProject(SavedRun run) {
-    if (!isElsewhere(run)) {
-      // Either alone may have been renamed, and a new run would then repeat the changes.
-      return isOtherRunbook(run) && isOtherRepository(run);
+  /** Outside CI, two clones side by side are often two environments. */
+  private Match matchAtOtherPath(SavedRun run) {
+    if (!runbook.equals(Optional.of(run.runbook())) || isOtherRepository(run)) {
+      return Match.OTHER;
     }
-    return !runbook.equals(Optional.of(run.runbook()))
-        || isOtherRepository(run)
-        || (isStillThere(run) && !isSameRepository(run) && wasEdited(run, settings()));
+    if (isStillThere(run) && !isSameRepository(run) && wasEdited(run, settings())) {
+      return Match.OTHER;
+    }
+    if (!hasSameSettings(run)) {
+      return Match.UNSURE;
+    }
+    if (command.isInCi() && isSameRepository(run)) {
+      return Match.SAME;
+    }
+    return isStillThere(run) || wasEdited(run, settings()) ? Match.UNSURE : Match.SAME;
   }
 
   /** Why the run may be that of another project. */
   List<Text> doubts(SavedRun run) {
     String began = TerminalText.line(run.directory());
     if (isElsewhere(run)) {
-      return hasOnlyMoved(run)
+      return matchAtOtherPath(run) == Match.SAME
           ? List.of()
           : List.of(Text.of("local.differs.checkout", began, TerminalText.line(directory())));
     }
@@ -116,15 +147,10 @@ final class TypedProject {
     return source.map(text -> Json.digest(RunbookFile.of(text, team).copy())).orElse("");
   }
 
-  /** Outside CI, two clones side by side are often two environments. */
-  private boolean hasOnlyMoved(SavedRun run) {
-    boolean sameSettings =
-        run.project()
-            .map(it -> it.settings().equals(marks.settings()))
-            .orElse(run.settings().isPresent() == settings().isPresent());
-    return sameSettings
-        && ((command.isInCi() && isSameRepository(run))
-            || (!isStillThere(run) && !wasEdited(run, settings())));
+  private boolean hasSameSettings(SavedRun run) {
+    return run.project()
+        .map(it -> it.settings().equals(marks.settings()))
+        .orElse(run.settings().isPresent() == settings().isPresent());
   }
 
   private boolean isElsewhere(SavedRun run) {

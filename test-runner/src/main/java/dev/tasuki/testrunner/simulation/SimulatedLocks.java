@@ -39,7 +39,7 @@ final class SimulatedLocks implements LockQueue.Messenger {
   }
 
   @Override
-  public void aside(BooleanSupplier signal, Runnable unheard) {
+  public void inBackground(BooleanSupplier signal, Runnable unheard) {
     if (!signal.getAsBoolean()) {
       unheard.run();
     }

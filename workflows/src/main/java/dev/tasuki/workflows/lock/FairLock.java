@@ -116,7 +116,7 @@ public final class FairLock implements LockWorkflow {
     }
 
     @Override
-    public void aside(BooleanSupplier signal, Runnable unheard) {
+    public void inBackground(BooleanSupplier signal, Runnable unheard) {
       telling++;
       var _ =
           Async.function(signal::getAsBoolean)

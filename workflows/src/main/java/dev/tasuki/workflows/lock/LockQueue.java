@@ -28,7 +28,7 @@ public final class LockQueue {
     /**
      * Signals a run without delaying the others, and calls {@code unheard} if that returns false.
      */
-    void aside(BooleanSupplier signal, Runnable unheard);
+    void inBackground(BooleanSupplier signal, Runnable unheard);
   }
 
   public LockQueue(LockState state, InstantSource clock, Messenger messenger) {
@@ -94,7 +94,7 @@ public final class LockQueue {
     if (shares(claim)) {
       share(claim);
     } else if (queue.size() >= LockWorkflow.LONGEST_QUEUE) {
-      tellAside(claim, LockUpdate.Word.FULL);
+      tellInBackground(claim, LockUpdate.Word.FULL);
     } else {
       queue.add(claim);
       untold.add(claim);
@@ -183,11 +183,13 @@ public final class LockQueue {
   private void tellWhoWaits() {
     List<LockClaim> waiting = List.copyOf(untold);
     untold.clear();
-    waiting.stream().filter(queue::contains).forEach(c -> tellAside(c, LockUpdate.Word.QUEUED));
+    waiting.stream()
+        .filter(queue::contains)
+        .forEach(c -> tellInBackground(c, LockUpdate.Word.QUEUED));
   }
 
-  private void tellAside(LockClaim claim, LockUpdate.Word word) {
+  private void tellInBackground(LockClaim claim, LockUpdate.Word word) {
     int place = queue.indexOf(claim) + 1;
-    messenger.aside(() -> tell(claim, word, place), () -> queue.remove(claim));
+    messenger.inBackground(() -> tell(claim, word, place), () -> queue.remove(claim));
   }
 }

@@ -30,7 +30,19 @@ import java.util.TreeMap;
 
 /**
  * Schedules the calls that close, stop or remove what an attempt has {@link LeftOpen}. Any worker
- * can run them, and no pause, hold or {@code abort --leave} blocks them.
+ * can run them, and no pause, hold or {@code abort --leave} blocks them. Each item is at a {@link
+ * Stage}, and has at most one call under way.
+ *
+ * <pre>
+ *   remember        startDue           failed: no worker
+ *   -------► NONE ----------► FIRST --------------------► PATIENT
+ *             |                 |                            |
+ *             +-----------------+---- startLast -------------+--► LAST
+ * </pre>
+ *
+ * <p>An item is closed, and so forgotten, when a call is answered, a later attempt succeeds, or a
+ * responder confirms the step. A failed call leaves it at its stage, with a warning. Another failed
+ * attempt puts it back to {@code NONE}, where the answer to an earlier call does not close it.
  */
 final class CleanUpCalls {
   private static final Duration ATTEMPT = Duration.ofMinutes(2);

@@ -177,7 +177,7 @@ public final class Tries {
   }
 
   /** The step will act again, and what it has changed so far needs an undo of its own. */
-  public void setAside(Optional<Try> made) {
+  public void shelve(Optional<Try> made) {
     made.ifPresent(earlier::add);
     forget();
     forUndo = Optional.empty();
@@ -187,7 +187,7 @@ public final class Tries {
   /** The step will act with other inputs, which its approval does not cover. */
   public void replaceInputs(Optional<Try> made) {
     require(!unknown(), "Inputs cannot be replaced while the outcome is unknown.");
-    setAside(made);
+    shelve(made);
     approval = Optional.empty();
   }
 

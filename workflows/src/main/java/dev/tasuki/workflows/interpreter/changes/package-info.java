@@ -16,9 +16,9 @@
  * </pre>
  *
  * <p>These are the ways of a first try. A repeat leaves {@code Failed} or {@code Succeeded} by
- * {@code act}, and ruling it out leaves the earlier effect counted. Setting a try aside starts
- * again at {@code NoEffect}. Nothing but {@code succeed}, {@code ruleOut} and {@code stopDoubting}
- * leaves {@code Unknown}.
+ * {@code act}, and ruling it out leaves the earlier effect counted. Shelving a try starts again at
+ * {@code NoEffect}. Nothing but {@code succeed}, {@code ruleOut} and {@code stopDoubting} leaves
+ * {@code Unknown}.
  *
  * <h2>When a change is unknown</h2>
  *
@@ -34,10 +34,10 @@
  * <h2>Which values an undo gets</h2>
  *
  * <p>Every try that may have acted is undone, unless the step succeeded and found nothing to
- * change. A {@code Try} is set aside before a retry if its inputs are replaced, or if the undo
- * reads its output. Each is then undone separately, the latest first, with its own inputs, approval
- * and output. That includes the output of a script that failed. If the undo needs an output that is
- * not known, the run asks.
+ * change. A {@code Try} is shelved before a retry if its inputs are replaced, or if the undo reads
+ * its output. Each is then undone separately, the latest first, with its own inputs, approval and
+ * output. That includes the output of a script that failed. If the undo needs an output that is not
+ * known, the run asks.
  */
 @NullMarked
 package dev.tasuki.workflows.interpreter.changes;

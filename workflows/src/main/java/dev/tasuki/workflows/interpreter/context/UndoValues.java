@@ -108,16 +108,16 @@ public final class UndoValues {
 
   /** Call it before a step acts again, since its next output will not describe earlier changes. */
   public void beforeAnotherChange(Node change) {
-    setResultAside(change);
+    shelveResult(change);
     if (!outputs(change).isEmpty() || isResultRead(change)) {
-      run.step(change).tries.setAside(run.step(change).currentChange());
+      run.step(change).tries.shelve(run.step(change).currentChange());
     } else if (run.tree.changes(change)) {
       run.step(change).tries.repeat();
     }
   }
 
   /** Saves a try's result for its undo, so that it is not mistaken for that of the next try. */
-  public void setResultAside(Node change) {
+  public void shelveResult(Node change) {
     if (isResultRead(change)
         || (!outputs(change).isEmpty() && run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE))) {
       StepMemory step = run.step(change);

@@ -126,7 +126,7 @@ final class Retries {
       // The responder's retry also clears the reset.
       step.resets.clearBlocking();
     }
-    run.undoValues.setResultAside(node);
+    run.undoValues.shelveResult(node);
     step.replaceInputs(order, run.tree.changes(node));
     run.memory.responders.addChanger(command.person().name());
     noteInputs(node, command);
