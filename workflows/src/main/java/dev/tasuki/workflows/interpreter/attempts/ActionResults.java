@@ -63,7 +63,8 @@ final class ActionResults {
     step.calls.end();
     step.resets.forgetBlocking();
     step.clearError();
-    step.result.reportFailure(new ReportedFailures(run).in(node, answer));
+    step.result.reportFailure(
+        new ReportedFailures(run.memory, run.runbook, run.tree).in(node, answer));
     if (step.result.reportedFailure().isPresent()) {
       step.tries.fail();
       // A retry must not attach to the work that has failed.

@@ -134,7 +134,10 @@ final class LostAttempts {
   /** Runs the runbook's own probe, a read, to find the outcome of a lost attempt. */
   private void probe(Node node, StepMemory step, Probe probe) {
     SortedMap<String, Object> input =
-        run.scope.render(node, probe.action(), ReplacedInputs.followedIn(run, node, probe.with()));
+        run.scope.render(
+            node,
+            probe.action(),
+            ReplacedInputs.followedIn(run.memory, run.tree, node, probe.with()));
     step.probe(
         run.call(
             node.path,

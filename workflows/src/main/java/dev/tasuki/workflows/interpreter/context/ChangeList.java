@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * the journal's last entry read it. Each try is stored with its step, where a worker of an earlier
  * release looks for it during an upgrade.
  */
-public record ChangeList(Run run) {
+public record ChangeList(RunMemory memory, StepTree tree) {
   /** A step of the body that may have changed something, or a child run that has left changes. */
   public record ChangedStep(Node node, UndoState undo) {}
 
@@ -21,24 +21,24 @@ public record ChangeList(Run run) {
   public record ListedTry(Try values, Try.Sent sent, UndoState undo) {}
 
   public List<ChangedStep> all() {
-    return among(run.memory.stack);
+    return among(memory.stack);
   }
 
   public List<ChangedStep> among(List<RunMemory.Undoable> entries) {
     return entries.stream()
         .filter(this::hasChanged)
-        .map(it -> new ChangedStep(run.tree.node(it.path), it.state))
+        .map(it -> new ChangedStep(tree.node(it.path), it.state))
         .toList();
   }
 
   public boolean hasChanged(RunMemory.Undoable entry) {
     return entry.kind != RunMemory.Undoable.Kind.FINALLY
-        && run.step(run.tree.node(entry.path)).mayHaveChanged();
+        && tree.step(tree.node(entry.path)).mayHaveChanged();
   }
 
   /** Lists the tries, oldest first. Those of earlier releases lack a send time and are omitted. */
   public List<ListedTry> tries(ChangedStep change) {
-    StepMemory step = run.step(change.node);
+    StepMemory step = tree.step(change.node);
     UndoState waiting = change.undo == UndoState.NONE ? UndoState.NONE : UndoState.REGISTERED;
     return Stream.of(
             listed(step.tries.earlier(), waiting),
@@ -60,7 +60,7 @@ public record ChangeList(Run run) {
         .map(ChangedStep::node)
         .flatMap(node ->
             node.step instanceof Step.Run
-                ? run.step(node).child.left().stream().map(path -> node.path + "/" + path)
+                ? tree.step(node).child.left().stream().map(path -> node.path + "/" + path)
                 : Stream.of(node.path))
         .toList();
   }
@@ -70,7 +70,7 @@ public record ChangeList(Run run) {
    * finally} has not run.
    */
   public List<String> owed() {
-    return run.memory.stack.stream()
+    return memory.stack.stream()
         .filter(it -> it.state == UndoState.REGISTERED || it.state == UndoState.DEBT)
         .filter(it -> it.kind == RunMemory.Undoable.Kind.FINALLY || hasChanged(it))
         .map(it -> it.path)
@@ -79,19 +79,18 @@ public record ChangeList(Run run) {
 
   /** The paths of the undo and {@code finally} steps that may have changed something. */
   public List<String> ofCleanups() {
-    return run
-        .tree
-        .inOrder(run.memory.steps, step -> step.calls.total() > 0 || step.mayHaveChanged())
+    return tree
+        .inOrder(memory.steps, step -> step.calls.total() > 0 || step.mayHaveChanged())
         .stream()
         .filter(Node::unwinding)
         .filter(it ->
-            it.step instanceof Step.Run || (run.tree.changes(it) && run.step(it).mayHaveChanged()))
+            it.step instanceof Step.Run || (tree.changes(it) && tree.step(it).mayHaveChanged()))
         .map(it -> it.path)
         .toList();
   }
 
   /** A child reports only the changes that it could have undone, so it may have left others. */
   public boolean hasChildren() {
-    return run.memory.stack.stream().anyMatch(it -> it.kind == RunMemory.Undoable.Kind.CHILD);
+    return memory.stack.stream().anyMatch(it -> it.kind == RunMemory.Undoable.Kind.CHILD);
   }
 }

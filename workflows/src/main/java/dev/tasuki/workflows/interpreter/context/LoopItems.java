@@ -59,7 +59,7 @@ public final class LoopItems {
     }
     Set<String> seen = new TreeSet<>();
     List<Object> equal = items.stream().filter(it -> !seen.add(Json.write(it))).distinct().toList();
-    if (!equal.isEmpty() && SystemChanges.inside(run, node.placed)) {
+    if (!equal.isEmpty() && SystemChanges.inside(run.runbook, node.placed)) {
       throw new RunbookException(
           RunbookError.VALUE_OUT_OF_BOUNDS, Text.of("loop.equal-items", loop.name(), names(equal)));
     }

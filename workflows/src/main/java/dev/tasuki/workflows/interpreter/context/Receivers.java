@@ -2,6 +2,7 @@ package dev.tasuki.workflows.interpreter.context;
 
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.Event;
+import dev.tasuki.workflows.interpreter.state.PendingCalls;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import java.util.EnumMap;
 import java.util.Map;
@@ -14,11 +15,13 @@ import java.util.function.Consumer;
  * which the entry class of its package registers in its constructor.
  */
 public final class Receivers {
-  private final Run run;
+  private final PendingCalls pending;
+  private final StepTree tree;
   private final Map<Purpose, Receiver> receivers = new EnumMap<>(Purpose.class);
 
-  Receivers(Run run) {
-    this.run = run;
+  Receivers(PendingCalls pending, StepTree tree) {
+    this.pending = pending;
+    this.tree = tree;
   }
 
   /**
@@ -86,12 +89,11 @@ public final class Receivers {
 
   /** Delivers a result to its receiver, unless the pending entry was dropped in the meantime. */
   private void take(String id, BiConsumer<Receiver, Returned> deliver) {
-    run.memory
-        .pending
+    pending
         .remove(id)
         .ifPresent(it ->
             deliver.accept(
-                receiver(it.purpose()), new Returned(id, run.tree.node(it.path()), it.subject())));
+                receiver(it.purpose()), new Returned(id, tree.node(it.path()), it.subject())));
   }
 
   private Receiver receiver(Purpose purpose) {

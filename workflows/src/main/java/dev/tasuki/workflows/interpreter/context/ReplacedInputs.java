@@ -7,6 +7,7 @@ import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.Slot;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,21 +22,21 @@ import org.jspecify.annotations.Nullable;
  * Relates the steps under an {@code undo} to the inputs that responders have replaced in its
  * change. An undo that repeats the template of such an input follows the replacement.
  */
-public record ReplacedInputs(Run run, Node change) {
+public record ReplacedInputs(RunMemory memory, StepTree tree, Node change) {
   /** Returns a step's inputs, with {@code input.NAME} for templates that follow a replacement. */
   public static SortedMap<String, Object> followedIn(
-      Run run, Node node, SortedMap<String, Object> with) {
-    if (node.role != Node.Role.UNDO || !run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
+      RunMemory memory, StepTree tree, Node node, SortedMap<String, Object> with) {
+    if (node.role != Node.Role.UNDO || !memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
       return with;
     }
     Node change = node.origin.orElseThrow();
-    Set<String> replaced = run.step(change).inputs.replaced().keySet();
+    Set<String> replaced = tree.step(change).inputs.replaced().keySet();
     // In a block, the same template reads other parameters.
     if (replaced.isEmpty() || node.frame.withParameters() != change.frame.withParameters()) {
       return with;
     }
     return StepBindings.byName(
-        substitute(with, new ReplacedInputs(run, change).substitutes(replaced)));
+        substitute(with, new ReplacedInputs(memory, tree, change).substitutes(replaced)));
   }
 
   /** A template that the change uses twice has no single replacement. */
@@ -73,9 +74,7 @@ public record ReplacedInputs(Run run, Node change) {
   /** Returns the replaced inputs for which the undo may still use the runbook's original value. */
   public List<String> notFollowed(Set<String> replaced) {
     Map<String, String> substitutes =
-        run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)
-            ? substitutes(replaced)
-            : new TreeMap<>();
+        memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE) ? substitutes(replaced) : new TreeMap<>();
     List<Object> used = new ArrayList<>();
     change.placed.inside(Slot.Kind.UNDO).forEach(step -> addUsed(step, substitutes, used));
     return used.isEmpty()
@@ -110,7 +109,7 @@ public record ReplacedInputs(Run run, Node change) {
 
   private boolean isFollowed(String name, List<Object> used) {
 
-    boolean namesThePlace = run.facts(change).targetFields().contains(name);
+    boolean namesThePlace = tree.facts(change).targetFields().contains(name);
     return !usesWritten(name, used)
         && (!namesThePlace || StepBindings.read(used).contains(new Reference("input", name)));
   }

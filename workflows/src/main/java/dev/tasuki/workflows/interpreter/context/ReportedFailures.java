@@ -4,9 +4,11 @@ import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.catalogue.FailureFields;
 import dev.tasuki.protocol.activity.Keeping;
 import dev.tasuki.runbook.outline.FieldUse;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Recognizes a change that has answered, and says in a field of its output that it has failed. */
-public record ReportedFailures(Run run) {
+public record ReportedFailures(RunMemory memory, PinnedRunbook runbook, StepTree tree) {
   private static final int MOST_ENTRIES = 3;
   private static final int LONGEST_DETAIL = 200;
 
@@ -43,14 +45,14 @@ public record ReportedFailures(Run run) {
   }
 
   private FailureFields fields(Node node) {
-    return run.memory.follows(RuleChange.REPORTED_FAILURE_FAILS_ITS_STEP)
-        ? run.facts(node).failureFields()
+    return memory.follows(RuleChange.REPORTED_FAILURE_FAILS_ITS_STEP)
+        ? tree.facts(node).failureFields()
         : new FailureFields(List.of());
   }
 
   private boolean isDealtWith(Node node) {
     return node.role != Node.Role.INVERSE
-        && new FieldUse(run.runbook.definition(), run.tree.outline())
+        && new FieldUse(runbook.definition(), tree.outline())
             .readsOutput(node.placed, fields(node).telling());
   }
 

@@ -8,6 +8,7 @@ import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.StepReads;
 import dev.tasuki.runbook.outline.StepVisibility;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.values.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,13 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the expressions that require a step's result to be present. */
-public final class ResultReaders {
-  private final Run run;
-
-  ResultReaders(Run run) {
-    this.run = run;
-  }
-
+public record ResultReaders(PinnedRunbook runbook, StepTree tree) {
   /** Whether a later step, or the outputs, require this step's result. */
   public boolean any(Node node) {
     return !texts(node).isEmpty();
@@ -66,13 +61,13 @@ public final class ResultReaders {
       set.values().keySet().forEach(name -> names.add(new Reference("vars", name)));
     }
     List<String> texts = new ArrayList<>();
-    for (PlacedStep reader : run.tree.outline().placedSteps()) {
+    for (PlacedStep reader : tree.outline().placedSteps()) {
       if (Outline.visibility(node.placed, reader) == StepVisibility.SURE
           && names.stream().anyMatch(name -> StepReads.of(reader.step()).contains(name))) {
         texts.add(Json.write(reader.step()));
       }
     }
-    Node around = node.frame.owner.orElse(run.tree.root());
+    Node around = node.frame.owner.orElse(tree.root());
     if (Outline.visibilityAtEnd(node.placed, around.placed) == StepVisibility.SURE) {
       for (Expression output : outputs(around).values()) {
         if (names.stream().anyMatch(name -> References.of(output.text()).contains(name))) {
@@ -86,6 +81,6 @@ public final class ResultReaders {
   private SortedMap<String, Expression> outputs(Node around) {
     return around.step instanceof Step.Block block
         ? block.outputs()
-        : around.root() ? run.runbook.definition().outputs() : new TreeMap<>();
+        : around.root() ? runbook.definition().outputs() : new TreeMap<>();
   }
 }

@@ -4,7 +4,6 @@ import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.record.Target;
-import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -60,7 +59,7 @@ public final class Run extends Outbox {
   public final StepEnds ends;
   public final ResultReaders readers;
   public final Clicks clicks;
-  public final ChangeList changes = new ChangeList(this);
+  public final ChangeList changes;
   public final ChangeTurns turns;
   public final Receivers receivers;
   public final RunSize size;
@@ -86,6 +85,7 @@ public final class Run extends Outbox {
     this.reference = reference;
     this.lineage = lineage;
     this.tree = new StepTree(runbook, memory, start.body());
+    this.changes = new ChangeList(memory, tree);
     this.scope = new StepBindings(this);
     this.templates = new StepTemplates(this);
     this.dryRun = new DryRun(this);
@@ -93,19 +93,16 @@ public final class Run extends Outbox {
     this.ends = new StepEnds(this);
     this.undoValues = new UndoValues(this);
     this.altered = new AlteredValues(this, false);
-    this.readers = new ResultReaders(this);
+    this.readers = new ResultReaders(runbook, tree);
     this.clicks = new Clicks(this);
     this.turns = new ChangeTurns(this);
-    this.receivers = new Receivers(this);
+    this.receivers = new Receivers(memory.pending, tree);
     this.size = new RunSize(this, limits);
     mayBeHeld.addAll(memory.steps.keySet());
   }
 
   public StepMemory step(Node node) {
-    if (node.memory.isEmpty()) {
-      node.memory = Optional.of(memory.steps.computeIfAbsent(node.path, _ -> new StepMemory()));
-    }
-    return node.memory.get();
+    return tree.step(node);
   }
 
   /** Removes the state of a step and of the steps inside it, so that they can run afresh. */
@@ -199,12 +196,6 @@ public final class Run extends Outbox {
     return node.step.cover().target().isPresent() && step(node).inputs.target().isEmpty();
   }
 
-  /** Whether the step, or one inside it, waits for a responder's command. */
-  public boolean held(Node node) {
-    return step(node).phase() instanceof StepPhase.Holding
-        || node.children.stream().anyMatch(this::held);
-  }
-
   /** Whether the runbook has a premise, and the run's rules check it. */
   public boolean hasPremise() {
     return memory.follows(RuleChange.PREMISE_IS_READ) && tree.premise().isPresent();
@@ -245,15 +236,6 @@ public final class Run extends Outbox {
         .filter(node ->
             step(node).tries.unknown() || tree.changes(node) || node.step instanceof Step.Run)
         .findFirst();
-  }
-
-  /** Whether the retry of a failed rollback leaves this step of it alone. */
-  public boolean isSettled(Node node) {
-    StepMemory step = step(node);
-    boolean mayFail =
-        node.step.head().onFailure() == OnFailure.CONTINUE && step.state() != StepState.NOT_RUN;
-    return step.over()
-        && (step.state() == StepState.DONE || step.state() == StepState.SKIPPED || mayFail);
   }
 
   /** Whether the step, or one inside it, has a pending call or timer other than a group timeout. */

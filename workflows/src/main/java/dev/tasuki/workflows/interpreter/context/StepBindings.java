@@ -49,7 +49,7 @@ public final class StepBindings {
 
   StepBindings(Run run) {
     this.run = run;
-    this.results = new StepResults(run);
+    this.results = new StepResults(run.tree);
     this.parameters = ParameterValues.bind(run.runbook.definition(), run.start.body().parameters());
   }
 
@@ -94,7 +94,8 @@ public final class StepBindings {
       frames.add(at.get());
       item(at.get()).ifPresent(i -> variables.putIfAbsent(i.name(), i.value()));
     }
-    VisibleSteps seen = new VisibleSteps(run, results, frames, reader.unwinding(), visibility);
+    VisibleSteps seen =
+        new VisibleSteps(run.memory, run.tree, results, frames, reader.unwinding(), visibility);
     variables.put("params", parameters(frame, wanted));
     variables.put("steps", seen.steps());
     variables.put("state", seen.states());
@@ -207,7 +208,7 @@ public final class StepBindings {
             evidence,
             Stream.concat(
                     run.undoValues.outputs(node).stream(),
-                    new ReportedFailures(run).needed(node).stream())
+                    new ReportedFailures(run.memory, run.runbook, run.tree).needed(node).stream())
                 .toList(),
             run.altered.variables(node, action.keep()).ifAny()));
   }

@@ -13,12 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Converts the results of steps to values for expressions. */
-public final class StepResults {
-  private final Run run;
-
-  StepResults(Run run) {
-    this.run = run;
-  }
+public record StepResults(StepTree tree) {
 
   /** Whether steps of this kind are read as {@code steps.ID}. */
   static boolean has(Step step) {
@@ -30,10 +25,10 @@ public final class StepResults {
 
   /** The value of {@code steps.ID}; empty until the step has a result. */
   public Optional<Object> of(Node node) {
-    StepMemory step = run.step(node);
+    StepMemory step = tree.step(node);
     return switch (node.step) {
       case Step.Action action when action.keep().isEmpty() ->
-          step.result.output().map(o -> Values.fromJson(o, run.facts(node).output()));
+          step.result.output().map(o -> Values.fromJson(o, tree.facts(node).output()));
       case Step.Loop _ ->
           step.inside.entered() && step.loop.items().isPresent()
               ? Optional.of(items(node))
@@ -45,18 +40,18 @@ public final class StepResults {
 
   /** The value of {@code steps.ID} in an undo or a {@code finally}. */
   Optional<Object> forCleanup(Node node) {
-    return run.step(node).tries.forCleanup(of(node));
+    return tree.step(node).tries.forCleanup(of(node));
   }
 
   /** The values that a {@code set} has named. */
   SortedMap<String, Object> named(Node set) {
-    return StepBindings.byName(run.step(set).result.value().orElse(null));
+    return StepBindings.byName(tree.step(set).result.value().orElse(null));
   }
 
   /** One {@code {item, state, steps}} for each item, in their order. */
   private List<Object> items(Node loop) {
     List<Object> list = new ArrayList<>();
-    List<Object> items = run.step(loop).loop.items().orElseThrow();
+    List<Object> items = tree.step(loop).loop.items().orElseThrow();
     for (Node item : loop.children) {
       SortedMap<String, Object> one = new TreeMap<>();
       one.put("item", Kept.read(items.get(item.part)));
@@ -83,9 +78,9 @@ public final class StepResults {
 
   /** The state of a loop item. A tolerated failure inside it does not fail the item. */
   public StepState itemState(Node item) {
-    StepMemory step = run.step(item);
+    StepMemory step = tree.step(item);
     if (!step.over()) {
-      return run.held(item)
+      return tree.held(item)
           ? StepState.HELD
           : step.inside.entered() ? StepState.RUNNING : StepState.NOT_RUN;
     }

@@ -25,7 +25,8 @@ public final class StepTemplates {
       return run.undoValues.inputs(node);
     }
     SortedMap<String, Object> changed = run.step(node).inputs.replaced();
-    SortedMap<String, Object> written = new TreeMap<>(ReplacedInputs.followedIn(run, node, with));
+    SortedMap<String, Object> written =
+        new TreeMap<>(ReplacedInputs.followedIn(run.memory, run.tree, node, with));
     written.keySet().removeAll(changed.keySet());
     SortedMap<String, Object> input =
         node.step instanceof Step.Action step

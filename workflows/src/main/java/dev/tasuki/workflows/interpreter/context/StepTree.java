@@ -22,10 +22,12 @@ import dev.tasuki.runbook.outline.Slot;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -110,6 +112,28 @@ public final class StepTree {
 
   public Node root() {
     return root;
+  }
+
+  public StepMemory step(Node node) {
+    if (node.memory.isEmpty()) {
+      node.memory = Optional.of(memory.steps.computeIfAbsent(node.path, _ -> new StepMemory()));
+    }
+    return node.memory.get();
+  }
+
+  /** Whether the step, or one inside it, waits for a responder's command. */
+  public boolean held(Node node) {
+    return step(node).phase() instanceof StepPhase.Holding
+        || node.children.stream().anyMatch(this::held);
+  }
+
+  /** Whether the retry of a failed rollback leaves this step of it alone. */
+  public boolean isSettled(Node node) {
+    StepMemory step = step(node);
+    boolean mayFail =
+        node.step.head().onFailure() == OnFailure.CONTINUE && step.state() != StepState.NOT_RUN;
+    return step.over()
+        && (step.state() == StepState.DONE || step.state() == StepState.SKIPPED || mayFail);
   }
 
   public Outline outline() {

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * lazily, because a step in a long runbook reads few of those before it.
  */
 final class VisibleSteps {
-  private final Run run;
+  private final RunMemory memory;
+  private final StepTree tree;
   private final StepResults results;
   private final List<Frame> frames;
   private final boolean cleanup;
@@ -32,12 +33,14 @@ final class VisibleSteps {
 
   /** Takes the frames innermost first. If several define a name, the outermost one wins. */
   VisibleSteps(
-      Run run,
+      RunMemory memory,
+      StepTree tree,
       StepResults results,
       List<Frame> frames,
       boolean cleanup,
       Function<PlacedStep, StepVisibility> visibility) {
-    this.run = run;
+    this.memory = memory;
+    this.tree = tree;
     this.results = results;
     this.cleanup = cleanup;
     this.frames = List.copyOf(frames);
@@ -76,7 +79,7 @@ final class VisibleSteps {
   private Optional<Object> state(String id) {
     if (id.equals("run")) {
       return Optional.of(
-          run.memory.ending().map(RunMemory.Ending::outcome).orElse(RunState.DONE).word());
+          memory.ending().map(RunMemory.Ending::outcome).orElse(RunState.DONE).word());
     }
     return step(id).map(step -> step.state().word());
   }
@@ -101,7 +104,7 @@ final class VisibleSteps {
         frame -> frame.named(id),
         node ->
             visibility.apply(node.placed).visible()
-                ? Optional.of(run.step(node))
+                ? Optional.of(tree.step(node))
                 : Optional.empty());
   }
 

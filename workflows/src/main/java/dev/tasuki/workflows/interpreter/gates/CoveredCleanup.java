@@ -111,7 +111,7 @@ final class CoveredCleanup {
         && approvable(run.runbook.facts(action.action(), action.with()))) {
       SortedMap<String, String> deferred = new TreeMap<>();
       (Outline.block(placed).equals(Outline.block(loop.placed))
-              ? ReplacedInputs.followedIn(run, loop, action.with())
+              ? ReplacedInputs.followedIn(run.memory, run.tree, loop, action.with())
               : action.with())
           .forEach((name, tree) -> deferred.put(name, Json.write(tree)));
       asides.add(
@@ -177,7 +177,7 @@ final class CoveredCleanup {
     Step.Action action = node.action();
     SortedMap<String, Object> known = new TreeMap<>();
     SortedMap<String, String> deferred = new TreeMap<>();
-    ReplacedInputs.followedIn(run, node, action.with())
+    ReplacedInputs.followedIn(run.memory, run.tree, node, action.with())
         .forEach((name, tree) ->
             settled(node, tree, of)
                 .ifPresentOrElse(

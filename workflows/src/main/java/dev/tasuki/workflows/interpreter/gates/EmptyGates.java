@@ -22,8 +22,8 @@ record EmptyGates(Run run, Approvals approvals) {
     try {
       List<Node> ahead = approvals.inside(gate);
       return ahead.stream()
-              .anyMatch(
-                  it -> isEmptyLoop(it) && (it == gate || SystemChanges.inside(run, it.placed)))
+              .anyMatch(it ->
+                  isEmptyLoop(it) && (it == gate || SystemChanges.inside(run.runbook, it.placed)))
           && ahead.stream().noneMatch(this::needsApproval);
     } catch (RunbookException e) {
       // Preparing the request meets the same error, and holds the gate for it.

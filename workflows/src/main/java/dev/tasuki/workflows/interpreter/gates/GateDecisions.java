@@ -34,11 +34,13 @@ final class GateDecisions {
   private final Run run;
   private final ApprovalRequests requests;
   private final GateReviews reviews;
+  final ExcludedApprovers excluded;
 
   GateDecisions(Run run, ApprovalRequests requests, GateReviews reviews) {
     this.run = run;
     this.requests = requests;
     this.reviews = reviews;
+    this.excluded = new ExcludedApprovers(run.memory, run.start.body(), run.tree);
   }
 
   /**
@@ -80,10 +82,10 @@ final class GateDecisions {
     Person person = decision.person();
     boolean anyForm =
         late && !run.memory.follows(RuleChange.LATE_DECISIONS_HAVE_THE_SAME_EXCLUSIONS);
-    Optional<ExcludedApprover> excluded = ExcludedApprovers.find(run, person.name(), anyForm);
-    if (excluded.isPresent()) {
+    Optional<ExcludedApprover> barred = excluded.find(person.name(), anyForm);
+    if (barred.isPresent()) {
       throw new RunbookException(
-          RunbookError.REQUESTER_EXCLUDED, ExcludedApprovers.inWords(excluded.get()));
+          RunbookError.REQUESTER_EXCLUDED, ExcludedApprovers.inWords(barred.get()));
     }
     if (!Quorum.mayDecide(gate.policy().orElseThrow(), person)) {
       throw new RunbookException(

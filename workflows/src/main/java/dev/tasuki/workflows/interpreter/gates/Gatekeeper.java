@@ -271,7 +271,7 @@ public final class Gatekeeper {
   public List<OpenApproval> shown() {
     List<OpenApproval> shown = new ArrayList<>();
     List<Node> open = run.tree.inOrder(run.memory.gates, GateMemory::isOpen);
-    List<ExcludedApprover> excluded = open.isEmpty() ? List.of() : ExcludedApprovers.of(run);
+    List<ExcludedApprover> excluded = open.isEmpty() ? List.of() : decisions.excluded.all();
     for (Node node : open) {
       GateMemory gate = run.gate(node);
       shown.add(

@@ -38,7 +38,8 @@ record OlderRules(Run run) {
       refuse(Text.of("older-rules.probe"));
     }
     if (!node.undo.isEmpty() && !run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
-      List<String> kept = new ReplacedInputs(run, node).notFollowed(command.fields().keySet());
+      List<String> kept =
+          new ReplacedInputs(run.memory, run.tree, node).notFollowed(command.fields().keySet());
       if (!kept.isEmpty()) {
         refuse(Text.of("older-rules.input", String.join(", ", kept)));
       }

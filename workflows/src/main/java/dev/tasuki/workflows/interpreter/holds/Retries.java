@@ -166,7 +166,7 @@ final class Retries {
       }
     }
     if (run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
-      new ReplacedInputs(run, node)
+      new ReplacedInputs(run.memory, run.tree, node)
           .notFollowed(command.fields().keySet())
           .forEach(input -> notes.add(Text.of("retry.undo-keeps-input", input, node.path)));
     }

@@ -59,7 +59,7 @@ record RetryPreviews(Run run, Attempts attempts) {
   private Stream<Node> unfinished(Node node) {
     return Stream.concat(
         Stream.of(node),
-        node.children.stream().filter(it -> !run.isSettled(it)).flatMap(this::unfinished));
+        node.children.stream().filter(it -> !run.tree.isSettled(it)).flatMap(this::unfinished));
   }
 
   private boolean hasActed(Node node) {

@@ -3,18 +3,19 @@ package dev.tasuki.workflows.interpreter.undo;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.workflows.interpreter.context.Node;
-import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.StepTree;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.List;
 import java.util.Optional;
 
 /** Prepares the steps of an undo or a {@code finally} to run again. */
-record Restarts(Run run) {
+record Restarts(RunMemory memory, StepTree tree) {
   /** Rewinds a step and all steps inside it, for example to undo an earlier try of the change. */
   void fromTheBeginning(Node node) {
     StepMemory step = rewind(node);
-    if (run.memory.follows(RuleChange.ROLLBACK_RESUMES_WHERE_IT_FAILED)) {
+    if (memory.follows(RuleChange.ROLLBACK_RESUMES_WHERE_IT_FAILED)) {
       step.inside.forgetEntry();
       step.loop.park(false);
       if (step.tries.began()) {
@@ -31,7 +32,7 @@ record Restarts(Run run) {
    * again. The reads since the last change do, because a failed check depends on them.
    */
   int resume(List<Node> steps, int failed) {
-    if (!run.memory.follows(RuleChange.ROLLBACK_RESUMES_WHERE_IT_FAILED)) {
+    if (!memory.follows(RuleChange.ROLLBACK_RESUMES_WHERE_IT_FAILED)) {
       fromTheBeginning(steps.get(failed));
       return failed;
     }
@@ -54,7 +55,7 @@ record Restarts(Run run) {
         node.children.stream()
             .filter(it -> !(node.step instanceof Step.Choose) || it.part == step.inside.chosen())
             .toList();
-    List<Node> open = inside.stream().filter(it -> !run.isSettled(it)).toList();
+    List<Node> open = inside.stream().filter(it -> !tree.isSettled(it)).toList();
     if (node.step instanceof Step.Loop || node.step instanceof Step.Parallel) {
       open.forEach(this::resumeBranch);
     } else if (!open.isEmpty()) {
@@ -64,7 +65,7 @@ record Restarts(Run run) {
 
   /** A loop item that had begun waits for its turn again. */
   private void resumeBranch(Node branch) {
-    StepMemory step = run.step(branch);
+    StepMemory step = tree.step(branch);
     boolean begunItem = branch.item() && step.inside.entered();
     resume(branch);
     if (begunItem) {
@@ -75,15 +76,15 @@ record Restarts(Run run) {
 
   /** Whether the step, or one inside it, has made a change, run a child or asked a user. */
   private boolean hasActed(Node node) {
-    StepMemory step = run.step(node);
-    return (run.tree.changes(node) && step.tries.began())
+    StepMemory step = tree.step(node);
+    return (tree.changes(node) && step.tries.began())
         || (node.step instanceof Step.Run && step.calls.total() > 0)
         || (node.step instanceof Step.Ask && step.state() == StepState.DONE)
         || node.children.stream().anyMatch(this::hasActed);
   }
 
   private StepMemory rewind(Node node) {
-    StepMemory step = run.step(node);
+    StepMemory step = tree.step(node);
     step.backToStart();
     step.clearError();
     step.holds.close();

@@ -92,7 +92,9 @@ record UndoQuestions(Run run) {
           SortedMap<String, Object> replaced = run.step(change).inputs.replaced();
           replaced
               .keySet()
-              .retainAll(new ReplacedInputs(run, change).keptByFinally(owner, replaced.keySet()));
+              .retainAll(
+                  new ReplacedInputs(run.memory, run.tree, change)
+                      .keptByFinally(owner, replaced.keySet()));
           return replaced.isEmpty()
               ? Stream.empty()
               : Stream.of(
@@ -114,7 +116,9 @@ record UndoQuestions(Run run) {
   private Optional<Text> misfit(Node first) {
     Node change = first.origin.orElseThrow();
     SortedMap<String, Object> replaced = run.step(change).inputs.replacedInThisTry();
-    replaced.keySet().retainAll(new ReplacedInputs(run, change).notFollowed(replaced.keySet()));
+    replaced
+        .keySet()
+        .retainAll(new ReplacedInputs(run.memory, run.tree, change).notFollowed(replaced.keySet()));
     if (!replaced.isEmpty()) {
       return Optional.of(
           Text.of("undo.other-inputs", change(first), Run.cut(ValueText.of(replaced), 200)));

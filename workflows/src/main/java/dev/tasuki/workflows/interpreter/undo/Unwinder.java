@@ -31,7 +31,7 @@ public final class Unwinder {
     this.locks = locks;
     this.walk = walk;
     this.questions = new UndoQuestions(run);
-    this.restarts = new Restarts(run);
+    this.restarts = new Restarts(run.memory, run.tree);
   }
 
   /**

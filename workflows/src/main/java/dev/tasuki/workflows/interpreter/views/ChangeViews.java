@@ -53,7 +53,7 @@ record ChangeViews(Run run) {
   private boolean isUnderWay(Node node) {
     if (node.role == Node.Role.UNDO
         || node.role == Node.Role.INVERSE
-        || !(run.tree.changes(node) || SystemChanges.includes(run, node.step))) {
+        || !(run.tree.changes(node) || SystemChanges.includes(run.runbook, node.step))) {
       return false;
     }
     StepMemory step = run.step(node);

@@ -55,7 +55,7 @@ final class CoveredItems {
   private CoveredItems(Run run, Node loop) {
     this.run = run;
     this.loop = loop;
-    this.names = new ItemNames(run, loop);
+    this.names = new ItemNames(run.step(loop).loop);
   }
 
   /** One for each loop inside the gate, the outer ones first. */

@@ -3,7 +3,7 @@ package dev.tasuki.workflows.interpreter.views;
 import dev.tasuki.runs.view.loop.ItemGroup;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.workflows.interpreter.context.Node;
-import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.state.LoopMemory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -17,9 +17,9 @@ final class ItemNames {
   private final List<List<String>> byItem = new ArrayList<>();
 
   /** A value that several items share, such as a version, names none of them. */
-  ItemNames(Run run, Node loop) {
+  ItemNames(LoopMemory loop) {
     Map<String, Integer> uses = new LinkedHashMap<>();
-    for (Object item : run.step(loop).loop.items().orElseThrow()) {
+    for (Object item : loop.items().orElseThrow()) {
       List<String> values =
           scalars(Kept.read(item))
               .filter(it -> !it.isEmpty())

@@ -47,7 +47,7 @@ record LoopCoverage(Run run) {
   /** A {@code finish} accounts for an empty loop, unless that is why nothing was changed. */
   private boolean isNews(Node loop, boolean hasChanged) {
     return run.memory.report.outputs().isPresent()
-        || (!hasChanged && SystemChanges.inside(run, loop.placed));
+        || (!hasChanged && SystemChanges.inside(run.runbook, loop.placed));
   }
 
   private List<Node> loops() {

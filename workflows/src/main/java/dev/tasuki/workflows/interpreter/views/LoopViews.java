@@ -107,7 +107,7 @@ final class LoopViews {
         ? detail
         : detail.rewritten(text ->
             names
-                .computeIfAbsent(loop.children.getFirst(), _ -> new ItemNames(run, loop))
+                .computeIfAbsent(loop.children.getFirst(), _ -> new ItemNames(run.step(loop).loop))
                 .without(item.item(), text));
   }
 

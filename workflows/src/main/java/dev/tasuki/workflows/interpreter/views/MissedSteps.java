@@ -109,7 +109,7 @@ record MissedSteps(Run run, ItemStates states) {
   }
 
   private boolean matters(Node node) {
-    return SystemChanges.includes(run, node.step)
+    return SystemChanges.includes(run.runbook, node.step)
         || run.tree.detached(node)
         || node.step instanceof Step.Loop
         || node.children.stream().anyMatch(this::matters);

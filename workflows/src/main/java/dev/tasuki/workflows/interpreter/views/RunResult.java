@@ -139,12 +139,12 @@ public record RunResult(Text message, Optional<String> caveat) {
     return found
         && (!ofSystems(run).isEmpty()
             || run.tree.outline().placedSteps().stream()
-                .noneMatch(it -> SystemChanges.includes(run, it.step())));
+                .noneMatch(it -> SystemChanges.includes(run.runbook, it.step())));
   }
 
   private static List<ChangeList.ChangedStep> ofSystems(Run run) {
     return run.changes.all().stream()
-        .filter(it -> SystemChanges.includes(run, it.node().step))
+        .filter(it -> SystemChanges.includes(run.runbook, it.node().step))
         .toList();
   }
 }

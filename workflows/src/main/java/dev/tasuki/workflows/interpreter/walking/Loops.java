@@ -133,7 +133,8 @@ final class Loops {
     }
     boolean needsTurn =
         step.loop.parked()
-            && (run.memory.follows(RuleChange.PARKED_ITEM_WAITS_FOR_ITS_TURN) || !run.held(item));
+            && (run.memory.follows(RuleChange.PARKED_ITEM_WAITS_FOR_ITS_TURN)
+                || !run.tree.held(item));
     if (!step.inside.entered() || needsTurn) {
       boolean free = working(node) < loop.atMost();
       if (!free || (!step.inside.entered() && bad(node) >= loop.stopAfter())) {
@@ -143,7 +144,8 @@ final class Loops {
       step.loop.park(false);
     }
     walk.advance(item);
-    step.loop.park(!step.over() && run.held(item) && !run.busy(item) && !run.turns.keepsTurn(item));
+    step.loop.park(
+        !step.over() && run.tree.held(item) && !run.busy(item) && !run.turns.keepsTurn(item));
   }
 
   /** Returns the started items from the cursor on, some of which may have ended. */
