@@ -66,14 +66,11 @@ final class Cancellation {
 
   private void told(Text who) {
     run.note(who);
-    run.memory
-        .ending()
-        .ifPresent(ending ->
-            run.memory.endAs(
-                new RunMemory.Ending(
-                    ending.outcome(),
-                    ending.messageText().replace(CANCELLED, who),
-                    ending.undo(),
-                    ending.stop())));
+    if (run.memory.isEnding()) {
+      RunMemory.Ending ending = run.memory.ending().orElseThrow();
+      Text message = ending.messageText().replace(CANCELLED, who);
+      run.memory.endAs(
+          new RunMemory.Ending(ending.outcome(), message, ending.undo(), ending.stop()));
+    }
   }
 }

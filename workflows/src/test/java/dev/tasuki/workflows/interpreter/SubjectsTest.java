@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaField;
+import com.tngtech.archunit.core.domain.JavaFieldAccess.AccessType;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -40,6 +42,28 @@ final class SubjectsTest {
             .map(it -> it.getOriginOwner().getPackageName());
 
     assertThat(callers).containsOnly(ROOT + ".gates");
+  }
+
+  @Test
+  void noFieldOfTheStateIsAssignedFromTwoPackages() {
+    List<JavaField> mutable =
+        ALL.stream()
+            .filter(type -> type.getPackageName().equals(ROOT + ".state"))
+            .flatMap(type -> type.getFields().stream())
+            .filter(field -> !field.getModifiers().contains(JavaModifier.FINAL))
+            .toList();
+
+    assertThat(mutable)
+        .isNotEmpty()
+        .allSatisfy(field ->
+            assertThat(
+                    field.getAccessesToSelf().stream()
+                        .filter(it -> it.getAccessType() == AccessType.SET)
+                        .map(it -> it.getOriginOwner().getPackageName())
+                        .filter(name -> !name.equals(ROOT + ".state"))
+                        .distinct())
+                .as(field.getFullName())
+                .hasSizeLessThan(2));
   }
 
   @Test

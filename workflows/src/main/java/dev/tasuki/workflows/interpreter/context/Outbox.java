@@ -14,8 +14,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -62,21 +60,16 @@ public class Outbox {
     return call(path, call.purpose, subject, call.activity, call.kind, input, timeouts, summary);
   }
 
-  private SortedMap<String, Pending> pending(Purpose purpose) {
-    SortedMap<String, Pending> found = new TreeMap<>(memory.pending.byId());
-    found.values().removeIf(pending -> pending.purpose() != purpose);
-    return found;
-  }
-
   /** Workflow ids of the children that are under way. */
   public List<String> children() {
-    return pending(Purpose.CHILD).values().stream().map(Pending::subject).toList();
+    return memory.pending.stream()
+        .filter(it -> it.purpose() == Purpose.CHILD)
+        .map(Pending::subject)
+        .toList();
   }
 
   public void dropTimers(Purpose purpose, Predicate<Pending> which) {
-    pending(purpose).entrySet().stream()
-        .filter(timer -> which.test(timer.getValue()))
-        .forEach(timer -> dropTimer(timer.getKey()));
+    memory.pending.ids(it -> it.purpose() == purpose && which.test(it)).forEach(this::dropTimer);
   }
 
   public String timer(String path, Purpose purpose, Duration duration, String summary) {
@@ -99,14 +92,11 @@ public class Outbox {
 
   /** Restarts pending timers with their remaining time, since continue-as-new discards them. */
   public void startTimersAgain() {
-    memory
-        .pending
-        .byId()
-        .forEach((id, pending) ->
-            pending
-                .due()
-                .ifPresent(due ->
-                    orders.add(startTimer(id, Duration.between(now, due), pending.summary()))));
+    for (var entry : memory.pending.byId().entrySet()) {
+      Pending timer = entry.getValue();
+      Optional<Duration> left = timer.due().map(due -> Duration.between(now, due));
+      left.ifPresent(it -> orders.add(startTimer(entry.getKey(), it, timer.summary())));
+    }
   }
 
   public void dropTimer(String id) {

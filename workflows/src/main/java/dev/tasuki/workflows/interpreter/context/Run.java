@@ -164,21 +164,13 @@ public final class Run extends Outbox {
 
   /** A cancellation from outside pauses the run at once, before a starter has signed that pause. */
   public Optional<Pause> pause() {
-    return memory
-        .pause
-        .signed()
-        .or(() ->
-            memory
-                .pause
-                .cancelledSince()
-                .map(since ->
-                    new Pause(
-                        SwitchScope.RUN,
-                        reference.workflowId(),
-                        Pause.BY_CANCELLATION,
-                        Pause.CANCELLED.english(),
-                        since,
-                        List.of())));
+    return memory.pause.signed().or(() -> memory.pause.cancelledSince().map(this::byCancellation));
+  }
+
+  private Pause byCancellation(Instant since) {
+    String id = reference.workflowId();
+    return new Pause(
+        SwitchScope.RUN, id, Pause.BY_CANCELLATION, Pause.CANCELLED.english(), since, List.of());
   }
 
   /** The step's target: the innermost override, or else the run's target. */
@@ -211,15 +203,11 @@ public final class Run extends Outbox {
 
   /** The notice that the run's alert has resolved, if it has. */
   public Optional<Text> alertOver() {
-    return memory
-        .alertResolved()
-        .flatMap(at ->
-            start
-                .body()
-                .alert()
-                .map(alert ->
-                    Text.of(
-                        "run.alert-resolved", alert.name(), at.truncatedTo(ChronoUnit.SECONDS))));
+    Optional<Instant> at = memory.alertResolved().map(it -> it.truncatedTo(ChronoUnit.SECONDS));
+    return start
+        .body()
+        .alert()
+        .flatMap(alert -> at.map(it -> Text.of("run.alert-resolved", alert.name(), it)));
   }
 
   /** A change whose outcome is not known: its attempt was lost, or it is still under way. */

@@ -14,7 +14,6 @@ import java.util.TreeMap;
 
 /** Converts the results of steps to values for expressions. */
 public record StepResults(StepTree tree) {
-
   /** Whether steps of this kind are read as {@code steps.ID}. */
   static boolean has(Step step) {
     return switch (step) {

@@ -40,6 +40,13 @@ import java.util.stream.Stream;
 /** Prepares the approval requests of gates, opens them and closes them. */
 final class ApprovalRequests {
   private static final int MOST_MEGABYTES = 4;
+  private static final List<Purpose> PREPARING =
+      List.of(
+          Purpose.GATE_LOOK,
+          Purpose.GATE_BINDING,
+          Purpose.GATE_POLICY,
+          Purpose.GATE_STANDING,
+          Purpose.GATE_PLACE);
 
   private final Run run;
   private final Guards guards;
@@ -445,16 +452,9 @@ final class ApprovalRequests {
   void dropCallsAndTimer(Node node) {
     timers.end(run.gate(node));
     run.memory.premise.gates.remove(node.path);
-    for (var entry : List.copyOf(run.memory.pending.byId().entrySet())) {
-      Purpose purpose = entry.getValue().purpose();
-      if (entry.getValue().path().equals(node.path)
-          && (purpose == Purpose.GATE_LOOK
-              || purpose == Purpose.GATE_BINDING
-              || purpose == Purpose.GATE_POLICY
-              || purpose == Purpose.GATE_STANDING
-              || purpose == Purpose.GATE_PLACE)) {
-        run.dropCall(entry.getKey());
-      }
-    }
+    run.memory
+        .pending
+        .ids(it -> it.path().equals(node.path) && PREPARING.contains(it.purpose()))
+        .forEach(run::dropCall);
   }
 }

@@ -1,15 +1,18 @@
 package dev.tasuki.workflows.interpreter.state;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.collect.Maps;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The calls, timers and child runs that are under way, by id. */
@@ -36,6 +39,10 @@ public final class PendingCalls {
 
   public Stream<Pending> stream() {
     return pending.values().stream();
+  }
+
+  public List<String> ids(Predicate<Pending> wanted) {
+    return List.copyOf(Maps.filterValues(pending, wanted::test).keySet());
   }
 
   public boolean has(Purpose purpose) {
