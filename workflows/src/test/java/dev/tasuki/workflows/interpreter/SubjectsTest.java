@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaField;
+import com.tngtech.archunit.core.domain.JavaFieldAccess.AccessType;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.tasuki.workflows.interpreter.state.GateMemory;
+import dev.tasuki.workflows.interpreter.state.RequestContents;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The packages of the interpreter, as {@code docs/develop/changing-workflows.md} lists them. */
@@ -22,6 +27,43 @@ final class SubjectsTest {
   @Test
   void packagesDoNotKnowEachOtherInCircles() {
     slices().matching("dev.tasuki.(**)").should().beFreeOfCycles().check(ALL);
+  }
+
+  /** A method of the state that returns nothing is a transition. */
+  @Test
+  void onlyThePackageGatesChangesAGate() {
+    Stream<String> callers =
+        Stream.of(GateMemory.class, RequestContents.class)
+            .flatMap(type -> ALL.get(type).getMethods().stream())
+            .filter(it -> it.getModifiers().contains(JavaModifier.PUBLIC))
+            .filter(it -> it.getRawReturnType().isEquivalentTo(void.class))
+            .filter(it -> !it.getName().equals("workedBetween"))
+            .flatMap(it -> it.getAccessesToSelf().stream())
+            .map(it -> it.getOriginOwner().getPackageName());
+
+    assertThat(callers).containsOnly(ROOT + ".gates");
+  }
+
+  @Test
+  void noFieldOfTheStateIsAssignedFromTwoPackages() {
+    List<JavaField> mutable =
+        ALL.stream()
+            .filter(type -> type.getPackageName().equals(ROOT + ".state"))
+            .flatMap(type -> type.getFields().stream())
+            .filter(field -> !field.getModifiers().contains(JavaModifier.FINAL))
+            .toList();
+
+    assertThat(mutable)
+        .isNotEmpty()
+        .allSatisfy(field ->
+            assertThat(
+                    field.getAccessesToSelf().stream()
+                        .filter(it -> it.getAccessType() == AccessType.SET)
+                        .map(it -> it.getOriginOwner().getPackageName())
+                        .filter(name -> !name.equals(ROOT + ".state"))
+                        .distinct())
+                .as(field.getFullName())
+                .hasSizeLessThan(2));
   }
 
   @Test

@@ -30,7 +30,19 @@ import java.util.TreeMap;
 
 /**
  * Schedules the calls that close, stop or remove what an attempt has {@link LeftOpen}. Any worker
- * can run them, and no pause, hold or {@code abort --leave} blocks them.
+ * can run them, and no pause, hold or {@code abort --leave} blocks them. Each item is at a {@link
+ * Stage}, and has at most one call under way.
+ *
+ * <pre>
+ *   remember        startDue           failed: no worker
+ *   -------► NONE ----------► FIRST --------------------► PATIENT
+ *             |                 |                            |
+ *             +-----------------+---- startLast -------------+--► LAST
+ * </pre>
+ *
+ * <p>An item is closed, and so forgotten, when a call is answered, a later attempt succeeds, or a
+ * responder confirms the step. A failed call leaves it at its stage, with a warning. Another failed
+ * attempt puts it back to {@code NONE}, where the answer to an earlier call does not close it.
  */
 final class CleanUpCalls {
   private static final Duration ATTEMPT = Duration.ofMinutes(2);
@@ -143,9 +155,10 @@ final class CleanUpCalls {
     }
     if (step.phase() instanceof StepPhase.Probing) {
       // The probe waits for the work, which only an abort or a group's timeout cuts short.
-      return run.ends.stopping(node) && run.memory.ending.map(RunMemory.Ending::stop).orElse(true);
+      return run.ends.stopping(node)
+          && run.memory.ending().map(RunMemory.Ending::stop).orElse(true);
     }
-    return run.ends.stopping(node) || (step.over() && run.memory.ending.isPresent());
+    return run.ends.stopping(node) || (step.over() && run.memory.isEnding());
   }
 
   /** Retries each cleanup before the run ends; an undo or a responder may have closed the item. */
@@ -213,7 +226,7 @@ final class CleanUpCalls {
   }
 
   private boolean undoFollows() {
-    return !run.memory.unwinding && run.memory.ending.filter(RunMemory.Ending::undo).isPresent();
+    return !run.memory.isUnwinding() && run.memory.endsWithRollback();
   }
 
   private static boolean isAskedAbout(StepMemory step) {
@@ -234,7 +247,7 @@ final class CleanUpCalls {
   }
 
   private boolean isRunning(String key) {
-    return run.memory.pending.values().stream()
+    return run.memory.pending.stream()
         .anyMatch(it -> it.purpose() == Purpose.CLEAN_UP && it.subject().equals(key));
   }
 

@@ -4,7 +4,6 @@ import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.record.Target;
-import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -60,7 +59,7 @@ public final class Run extends Outbox {
   public final StepEnds ends;
   public final ResultReaders readers;
   public final Clicks clicks;
-  public final ChangeList changes = new ChangeList(this);
+  public final ChangeList changes;
   public final ChangeTurns turns;
   public final Receivers receivers;
   public final RunSize size;
@@ -86,6 +85,7 @@ public final class Run extends Outbox {
     this.reference = reference;
     this.lineage = lineage;
     this.tree = new StepTree(runbook, memory, start.body());
+    this.changes = new ChangeList(memory, tree);
     this.scope = new StepBindings(this);
     this.templates = new StepTemplates(this);
     this.dryRun = new DryRun(this);
@@ -93,19 +93,16 @@ public final class Run extends Outbox {
     this.ends = new StepEnds(this);
     this.undoValues = new UndoValues(this);
     this.altered = new AlteredValues(this, false);
-    this.readers = new ResultReaders(this);
+    this.readers = new ResultReaders(runbook, tree);
     this.clicks = new Clicks(this);
     this.turns = new ChangeTurns(this);
-    this.receivers = new Receivers(this);
+    this.receivers = new Receivers(memory.pending, tree);
     this.size = new RunSize(this, limits);
     mayBeHeld.addAll(memory.steps.keySet());
   }
 
   public StepMemory step(Node node) {
-    if (node.memory.isEmpty()) {
-      node.memory = Optional.of(memory.steps.computeIfAbsent(node.path, _ -> new StepMemory()));
-    }
-    return node.memory.get();
+    return tree.step(node);
   }
 
   /** Removes the state of a step and of the steps inside it, so that they can run afresh. */
@@ -144,7 +141,7 @@ public final class Run extends Outbox {
   }
 
   public void sayOfWaiters(GateMemory gate, Text detail) {
-    gate.waiters.forEach(waiter -> step(tree.node(waiter)).say(detail));
+    gate.waiters().forEach(waiter -> step(tree.node(waiter)).say(detail));
   }
 
   public FormMemory form(Node node) {
@@ -157,8 +154,8 @@ public final class Run extends Outbox {
 
   /** Whether a step may start work. Only undo and {@code finally} may while the run is ending. */
   public boolean goesOn(Node node) {
-    boolean open = memory.outcome.isEmpty();
-    return node.unwinding() ? open : open && memory.ending.isEmpty();
+    boolean open = memory.outcome().isEmpty();
+    return node.unwinding() ? open : open && !memory.isEnding();
   }
 
   public boolean paused() {
@@ -167,17 +164,13 @@ public final class Run extends Outbox {
 
   /** A cancellation from outside pauses the run at once, before a starter has signed that pause. */
   public Optional<Pause> pause() {
-    return memory.pause.or(() ->
-        memory
-            .cancelledSince()
-            .map(since ->
-                new Pause(
-                    SwitchScope.RUN,
-                    reference.workflowId(),
-                    Pause.BY_CANCELLATION,
-                    Pause.CANCELLED.english(),
-                    since,
-                    List.of())));
+    return memory.pause.signed().or(() -> memory.pause.cancelledSince().map(this::byCancellation));
+  }
+
+  private Pause byCancellation(Instant since) {
+    String id = reference.workflowId();
+    return new Pause(
+        SwitchScope.RUN, id, Pause.BY_CANCELLATION, Pause.CANCELLED.english(), since, List.of());
   }
 
   /** The step's target: the innermost override, or else the run's target. */
@@ -195,12 +188,6 @@ public final class Run extends Outbox {
     return node.step.cover().target().isPresent() && step(node).inputs.target().isEmpty();
   }
 
-  /** Whether the step, or one inside it, waits for a responder's command. */
-  public boolean held(Node node) {
-    return step(node).phase() instanceof StepPhase.Holding
-        || node.children.stream().anyMatch(this::held);
-  }
-
   /** Whether the runbook has a premise, and the run's rules check it. */
   public boolean hasPremise() {
     return memory.follows(RuleChange.PREMISE_IS_READ) && tree.premise().isPresent();
@@ -216,12 +203,11 @@ public final class Run extends Outbox {
 
   /** The notice that the run's alert has resolved, if it has. */
   public Optional<Text> alertOver() {
-    return memory.alertResolved.flatMap(at ->
-        start
-            .body()
-            .alert()
-            .map(alert ->
-                Text.of("run.alert-resolved", alert.name(), at.truncatedTo(ChronoUnit.SECONDS))));
+    Optional<Instant> at = memory.alertResolved().map(it -> it.truncatedTo(ChronoUnit.SECONDS));
+    return start
+        .body()
+        .alert()
+        .flatMap(alert -> at.map(it -> Text.of("run.alert-resolved", alert.name(), it)));
   }
 
   /** A change whose outcome is not known: its attempt was lost, or it is still under way. */
@@ -240,18 +226,9 @@ public final class Run extends Outbox {
         .findFirst();
   }
 
-  /** Whether the retry of a failed rollback leaves this step of it alone. */
-  public boolean isSettled(Node node) {
-    StepMemory step = step(node);
-    boolean mayFail =
-        node.step.head().onFailure() == OnFailure.CONTINUE && step.state() != StepState.NOT_RUN;
-    return step.over()
-        && (step.state() == StepState.DONE || step.state() == StepState.SKIPPED || mayFail);
-  }
-
   /** Whether the step, or one inside it, has a pending call or timer other than a group timeout. */
   public boolean busy(Node node) {
-    return memory.pending.values().stream()
+    return memory.pending.stream()
         .anyMatch(pending ->
             pending.purpose() != Purpose.GROUP_LATE
                 && tree.find(pending.path()).map(n -> n.inside(node)).orElse(false));
@@ -290,7 +267,7 @@ public final class Run extends Outbox {
     List<Signed<DecisionRecord>> all =
         node.around().map(p -> new ArrayList<>(decisions(p))).orElseGet(ArrayList::new);
     if (node.gate().isPresent()) {
-      gate(node).decisions.stream()
+      gate(node).decisions().stream()
           .filter(d -> d.body().verdict() == Verdict.APPROVE)
           .forEach(all::add);
     }
@@ -301,7 +278,7 @@ public final class Run extends Outbox {
   public void over(Node node, StepState state, Text detail) {
     StepMemory step = step(node);
     size.changed(node.path);
-    if (!node.aside() && memory.ending.isEmpty() && lastly(node).isPresent()) {
+    if (!node.aside() && !memory.isEnding() && lastly(node).isPresent()) {
       step.leave(state, cut(detail, DETAIL_CHARACTERS));
       dropLateTimer(step);
     } else {
@@ -337,8 +314,8 @@ public final class Run extends Outbox {
 
   /** Starts to end the run. If it is already ending, the first reason is kept. */
   public void end(RunState outcome, Text message, boolean undo) {
-    if (memory.ending.isEmpty()) {
-      memory.ending = Optional.of(new RunMemory.Ending(outcome, message, undo, false));
+    if (!memory.isEnding()) {
+      memory.endAs(new RunMemory.Ending(outcome, message, undo, false));
       deferFinallyToUnwinder();
     }
   }
@@ -348,14 +325,13 @@ public final class Run extends Outbox {
     if (undo && memory.leaves() && memory.follows(RuleChange.LEAVING_IS_FINAL)) {
       return;
     }
-    Optional<RunMemory.Ending> before = memory.ending;
-    memory.ending =
-        Optional.of(
-            before
-                .map(e ->
-                    new RunMemory.Ending(
-                        e.outcome(), Text.join(" ", e.messageText(), message), undo, true))
-                .orElseGet(() -> new RunMemory.Ending(outcome, message, undo, true)));
+    memory.endAs(
+        memory
+            .ending()
+            .map(e ->
+                new RunMemory.Ending(
+                    e.outcome(), Text.join(" ", e.messageText(), message), undo, true))
+            .orElseGet(() -> new RunMemory.Ending(outcome, message, undo, true)));
     deferFinallyToUnwinder();
   }
 
@@ -392,7 +368,7 @@ public final class Run extends Outbox {
       return StepState.DENIED;
     }
     if (entered) {
-      boolean good = memory.ending.map(e -> e.outcome().good()).orElse(false);
+      boolean good = memory.ending().map(e -> e.outcome().good()).orElse(false);
       boolean cutShort =
           node.unwinding() && memory.follows(RuleChange.CLEANUP_STOPS_AT_ITS_TIMEOUT);
       return good && !cutShort ? StepState.DONE : StepState.FAILED;
@@ -440,7 +416,7 @@ public final class Run extends Outbox {
   public void proposeRendered(Node node, String runbookId, SortedMap<String, Object> values) {
     SortedMap<String, Object> parameters = start.body().forExecution(values);
     String command = StartCommandLine.of(runbookId, target(node), parameters, "");
-    memory.proposals.add(new RunProposal(runbookId, parameters, command));
+    memory.report.add(new RunProposal(runbookId, parameters, command));
   }
 
   public void note(Text note) {

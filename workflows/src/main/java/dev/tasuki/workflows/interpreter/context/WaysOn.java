@@ -48,7 +48,7 @@ final class WaysOn {
       ways.add(WayOn.ACCEPT);
     }
     boolean undoable = run.start.body().mode() != Mode.DIAGNOSE && !node.aside();
-    if (undoable && run.memory.ending.isEmpty()) {
+    if (undoable && !run.memory.isEnding()) {
       ways.add(WayOn.UNDO);
     }
     ways.add(WayOn.ABORT);
@@ -103,6 +103,6 @@ final class WaysOn {
   /** Whether the change's gate, if it has one, has ever been approved. */
   private boolean asked(Node node) {
     return !run.tree.changes(node)
-        || node.gatekeeper().map(gate -> !run.gate(gate).passages.isEmpty()).orElse(true);
+        || node.gatekeeper().map(gate -> !run.gate(gate).passages().isEmpty()).orElse(true);
   }
 }

@@ -13,12 +13,10 @@ import dev.tasuki.workflows.interpreter.context.ReplacedInputs;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.ValueText;
 import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
-import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.Hold;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.undo.Unwinder;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -126,11 +124,11 @@ final class Retries {
     }
     if (run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
       // The responder's retry also clears the reset.
-      step.resets.clear();
+      step.resets.clearBlocking();
     }
-    run.undoValues.setResultAside(node);
+    run.undoValues.shelveResult(node);
     step.replaceInputs(order, run.tree.changes(node));
-    run.memory.changers.add(command.person().name());
+    run.memory.responders.addChanger(command.person().name());
     noteInputs(node, command);
     restart(node, step);
   }
@@ -168,7 +166,7 @@ final class Retries {
       }
     }
     if (run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
-      new ReplacedInputs(run, node)
+      new ReplacedInputs(run.memory, run.tree, node)
           .notFollowed(command.fields().keySet())
           .forEach(input -> notes.add(Text.of("retry.undo-keeps-input", input, node.path)));
     }
@@ -200,9 +198,7 @@ final class Retries {
         step.enter();
       }
       case MAX_DURATION -> {
-        run.memory.durationFrom = Optional.of(run.now);
-        run.memory.idle = Duration.ZERO;
-        run.memory.idleSince = Optional.empty();
+        run.memory.time.restart(run.now);
         step.enter();
       }
       case REBOUND -> step.enter();
@@ -246,12 +242,8 @@ final class Retries {
   private void restartChange(StepMemory step, Node change) {
     change
         .gatekeeper()
-        .map(run::gate)
-        .filter(gate -> gate.state == GateMemory.State.PASSED)
-        .ifPresent(gate -> {
-          gate.state = GateMemory.State.CLOSED;
-          gate.voidApprovals(Text.of("run.accepted", change.path));
-        });
+        .filter(gate -> run.gate(gate).hasPassed())
+        .ifPresent(gate -> gates.invalidate(gate, Text.of("run.accepted", change.path)));
     StepMemory begun = run.step(change);
     begun.inputs.continueFrom(Optional.empty());
     restart(change, begun);

@@ -31,7 +31,7 @@ record RetryPreviews(Run run, Attempts attempts) {
     boolean token =
         run.inDoubt(node)
             && run.facts(node).repeat() == Repeat.TOKEN
-            && step.resets.open().isEmpty();
+            && step.resets.blocking().isEmpty();
     Repetition kind = token ? Repetition.SAME_TOKEN : Repetition.CHANGES;
     return new RetryPreview((repeats.isEmpty() ? Repetition.NOTHING : kind).word(), repeats);
   }
@@ -59,7 +59,7 @@ record RetryPreviews(Run run, Attempts attempts) {
   private Stream<Node> unfinished(Node node) {
     return Stream.concat(
         Stream.of(node),
-        node.children.stream().filter(it -> !run.isSettled(it)).flatMap(this::unfinished));
+        node.children.stream().filter(it -> !run.tree.isSettled(it)).flatMap(this::unfinished));
   }
 
   private boolean hasActed(Node node) {

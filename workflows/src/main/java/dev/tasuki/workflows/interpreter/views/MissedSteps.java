@@ -103,13 +103,13 @@ record MissedSteps(Run run, ItemStates states) {
     if (!step.state().bad() || step.error().equals(Optional.of(RunbookError.TARGET_UNCONFIGURED))) {
       return false;
     }
-    return run.memory.outputs.isPresent()
+    return run.memory.report.outputs().isPresent()
         ? matters(node)
         : run.tree.detached(node) && node.outwards().stream().anyMatch(Node::item);
   }
 
   private boolean matters(Node node) {
-    return SystemChanges.includes(run, node.step)
+    return SystemChanges.includes(run.runbook, node.step)
         || run.tree.detached(node)
         || node.step instanceof Step.Loop
         || node.children.stream().anyMatch(this::matters);

@@ -54,7 +54,7 @@ public record RunResult(Text message, Optional<String> caveat) {
           Optional.of(Text.sentences(remarks))
               .filter(_ -> !remarks.isEmpty())
               .map(it ->
-                  run.memory.outputs.isPresent()
+                  run.memory.report.outputs().isPresent()
                       ? Text.of("result.sentence", it)
                       : remarked(said, it))
               .orElse(said),
@@ -113,8 +113,8 @@ public record RunResult(Text message, Optional<String> caveat) {
       parts.add(Text.of("result.children"));
     } else if (left.isEmpty()) {
       return run.memory
-          .onceUndone
-          .filter(_ -> !hasForgotten && !run.memory.ending.orElseThrow().stop())
+          .onceUndone()
+          .filter(_ -> !hasForgotten && !run.memory.ending().orElseThrow().stop())
           .map(undone -> all.isEmpty() ? remarked(said, Text.of("result.nothing-to-undo")) : undone)
           .orElse(said);
     }
@@ -139,12 +139,12 @@ public record RunResult(Text message, Optional<String> caveat) {
     return found
         && (!ofSystems(run).isEmpty()
             || run.tree.outline().placedSteps().stream()
-                .noneMatch(it -> SystemChanges.includes(run, it.step())));
+                .noneMatch(it -> SystemChanges.includes(run.runbook, it.step())));
   }
 
   private static List<ChangeList.ChangedStep> ofSystems(Run run) {
     return run.changes.all().stream()
-        .filter(it -> SystemChanges.includes(run, it.node().step))
+        .filter(it -> SystemChanges.includes(run.runbook, it.node().step))
         .toList();
   }
 }

@@ -32,7 +32,6 @@ import dev.tasuki.workflows.interpreter.context.StepBindings;
 import dev.tasuki.workflows.interpreter.forms.Forms;
 import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
 import dev.tasuki.workflows.interpreter.holds.HeldSteps;
-import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import java.util.ArrayList;
@@ -99,8 +98,7 @@ public final class RunViews {
   public OpenItems unseen(Predicate<String> isNew) {
     List<OpenApproval> approvals = new ArrayList<>();
     run.memory.gates.forEach((path, gate) -> {
-      if (gate.state == GateMemory.State.OPEN
-          && isNew.test("question " + path + " " + gate.revision)) {
+      if (gate.isOpen() && isNew.test("question " + path + " " + gate.revision())) {
         requests.open().stream()
             .filter(it -> it.request().gate().equals(path))
             .forEach(it -> approvals.add(requests.shown(it, Fold.none(run), List.of())));
@@ -262,7 +260,7 @@ public final class RunViews {
         run.runbook.definition().title(),
         start.target(),
         details(start),
-        new RunProgress(state, run.memory.ended, wrong, now, notes)
+        new RunProgress(state, run.memory.ended(), wrong, now, notes)
             .withUnderWay(this.changes.underWay()),
         items,
         changes,
@@ -287,7 +285,7 @@ public final class RunViews {
         start.reason(),
         start.parameters(),
         start.alert(),
-        run.memory.started.orElse(start.at()),
+        run.memory.started().orElse(start.at()),
         start.bundle(),
         start.occasion().flatMap(Occasion::triage),
         start.agent(),
@@ -297,15 +295,16 @@ public final class RunViews {
 
   private RunResults results(StartRecord start, RunState state) {
     return new RunResults(
-        run.memory.evidence,
-        run.memory.proposals,
-        StepBindings.byName(run.memory.outputs.map(o -> Values.toJson(Kept.read(o))).orElse(null)),
-        run.memory.verified.filter(_ -> state == RunState.DONE),
-        run.memory.finding.or(() -> start.origin().flatMap(FixOrigin::parts)),
-        run.memory.fix,
+        run.memory.report.evidence(),
+        run.memory.report.proposals(),
+        StepBindings.byName(
+            run.memory.report.outputs().map(o -> Values.toJson(Kept.read(o))).orElse(null)),
+        run.memory.report.verified().filter(_ -> state == RunState.DONE),
+        run.memory.report.finding().or(() -> start.origin().flatMap(FixOrigin::parts)),
+        run.memory.report.fix(),
         state == RunState.DONE && start.mode() != Mode.EXECUTE && run.runbook.onlyReads()
             ? List.of(UnavailableFix.onlyReads(run.runbook.definition().id()))
             : List.of(),
-        run.memory.caveat);
+        run.memory.caveat());
   }
 }
