@@ -54,20 +54,23 @@
     <maven.compiler.release>25</maven.compiler.release>
 
     <mcp.version>2.2.1</mcp.version>
-    <!-- Version 5 and fabric8 8 need Jackson 3, while Tasuki and Temporal use Jackson 2. -->
-    <micronaut.version>4.10.21</micronaut.version>
-    <temporal.version>1.38.0</temporal.version>
+    <micronaut.version>5.2.11</micronaut.version>
+    <!-- The last one whose BOM and temporal-testing resolve. -->
+    <temporal.version>1.39.0</temporal.version>
+    <!-- The last one in which all services of aws-services resolve. -->
     <aws.version>2.40.2</aws.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
-    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
+    <opentelemetry-proto.version>1.12.0-alpha</opentelemetry-proto.version>
     <jackson.version>2.23.1</jackson.version>
     <guava.version>33.8.0-jre</guava.version>
+    <!-- The runtime and the Maven plug-in of 3.3 do not resolve. -->
     <jte.version>3.2.5</jte.version>
     <jmespath.version>0.6.0</jmespath.version>
+    <!-- The serialisers of version 8 are for Jackson 3. Tasuki and Temporal use Jackson 2, which would write "1Gi" as an object, also in the digests of approved changes. -->
     <fabric8.version>7.9.1</fabric8.version>
     <slack.version>1.61.0</slack.version>
     <java-websocket.version>1.6.1</java-websocket.version>
-    <!-- 0.15 fails at some expressions that have a value in this one (ExpressionsTest). That would break released runbooks, and the replay of open runs. -->
+    <!-- 0.15 fails at some expressions that have a value in this one (ExpressionsTest). That would break released runbooks, and the replay of open runs. The compiler of 0.16 does not resolve. -->
     <cel.version>0.14.0</cel.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <jgit.version>8.0.0.202612020050-r</jgit.version>
@@ -76,7 +79,7 @@
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <!-- At least what dev.cel is generated for; code generated for 3.25, as Temporal's, runs on it too, not the other way round. -->
     <protobuf.version>4.37.1</protobuf.version>
-    <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
+    <nimbus-jose-jwt.version>11.0</nimbus-jose-jwt.version>
     <oauth2-oidc-sdk.version>11.39.1</oauth2-oidc-sdk.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <!-- PDFBox and the HTTP clients bring different ones, and the archive has room for one. -->
@@ -99,7 +102,7 @@
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
-    <!-- The last one on Jackson 2. -->
+    <!-- The Jackson 2 binding of the MCP SDK, which the starter uses, fails with version 3. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <surefire.version>3.7.0</surefire.version>

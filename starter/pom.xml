@@ -66,7 +66,7 @@
     </dependency>
     <dependency>
       <groupId>io.micronaut</groupId>
-      <artifactId>micronaut-jackson-databind</artifactId>
+      <artifactId>micronaut-json-core</artifactId>
     </dependency>
     <dependency>
       <groupId>gg.jte</groupId>
@@ -92,11 +92,6 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.micronaut</groupId>
-      <artifactId>micronaut-http-client</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.temporal</groupId>

@@ -1,6 +1,5 @@
 package dev.tasuki.starter;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
@@ -62,8 +61,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
-import io.micronaut.context.annotation.Replaces;
-import io.micronaut.jackson.ObjectMapperFactory;
+import io.micronaut.json.JsonMapper;
 import io.temporal.client.WorkflowClient;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import jakarta.inject.Singleton;
@@ -75,9 +73,8 @@ import java.util.Locale;
 @Factory
 final class StarterBeans {
   @Singleton
-  @Replaces(value = ObjectMapper.class, factory = ObjectMapperFactory.class)
-  ObjectMapper json() {
-    return Json.mapper();
+  JsonMapper json() {
+    return new WireJson(Json.mapper());
   }
 
   @Singleton

@@ -15,7 +15,6 @@ import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.listing.RunFilter;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.FileReference;
-import io.micronaut.core.annotation.Nullable;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
@@ -34,6 +33,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The files of runs, over HTTP. */
 @Controller("/api/v1")

@@ -3,7 +3,6 @@ package dev.tasuki.starter.api;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.Text;
-import io.micronaut.core.annotation.NonNull;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MutableHttpResponse;
 import io.micronaut.http.server.exceptions.response.ErrorContext;
@@ -22,8 +21,8 @@ final class ProblemResponses implements ErrorResponseProcessor<Object> {
   private static final Logger LOG = LoggerFactory.getLogger(ProblemResponses.class);
 
   @Override
-  public @NonNull MutableHttpResponse<Object> processResponse(
-      @NonNull ErrorContext context, @NonNull MutableHttpResponse<?> base) {
+  public MutableHttpResponse<Object> processResponse(
+      ErrorContext context, MutableHttpResponse<?> base) {
     HttpStatus status = base.status();
     String request =
         context.getRequest().getMethod() + " " + Bounded.line(context.getRequest().getPath(), 200);
