@@ -37,6 +37,8 @@ import dev.tasuki.workflows.run.RunOperations;
 import dev.tasuki.workflows.run.RunWatcher;
 import dev.tasuki.workflows.run.RunbookWorkflow;
 import dev.tasuki.workflows.run.TaskQueues;
+import io.temporal.activity.Activity;
+import io.temporal.activity.ActivityInfo;
 import io.temporal.activity.DynamicActivity;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowOptions;
@@ -119,7 +121,11 @@ final class PluginRun implements AutoCloseable {
     RunbookWorkflow.register(
         worker, KEYS.verifier(), RunWatcher.NOBODY, Journal.NONE, false, CurrentDetails.PLAIN);
     worker.registerActivitiesImplementations(
-        (DynamicActivity) arguments -> dispatch().execute(arguments));
+        (DynamicActivity)
+            arguments -> {
+              letThePolicyAnswerFirst();
+              return dispatch().execute(arguments);
+            });
     temporal.start();
     run =
         temporal
@@ -131,6 +137,20 @@ final class PluginRun implements AutoCloseable {
                     .setTaskQueue(TaskQueues.DEFAULT)
                     .setWorkflowTaskTimeout(Duration.ofMinutes(1))
                     .build());
+  }
+
+  /**
+   * A failed preview cancels the question about the gate's policy. If that is answered meanwhile,
+   * the test server refuses the cancellation for ever, while a real server takes it.
+   */
+  private void letThePolicyAnswerFirst() {
+    ActivityInfo own = Activity.getExecutionContext().getInfo();
+    WorkflowStub caller = temporal.getWorkflowClient().newUntypedWorkflowStub(own.getWorkflowId());
+    while (!own.getActivityType().equals(ActivityNames.GATE_POLICY)
+        && caller.describe().getRawDescription().getPendingActivitiesList().stream()
+            .anyMatch(it -> it.getActivityType().getName().equals(ActivityNames.GATE_POLICY))) {
+      Thread.onSpinWait();
+    }
   }
 
   private ActionActivity dispatch() {
