@@ -16,11 +16,10 @@ import java.util.Optional;
  * @param <I> the contract's input record
  * @param <O> the contract's output
  */
-public sealed interface ActionHandler<I extends Record, O> extends Hand<I, O>
+public sealed interface ActionHandler<I extends Record, O>
     permits ReadingHandler, PreparingHandler, DetachedHandler {
   /** The contract of the catalogue that has the input and the output of this handler. */
   @SuppressWarnings("unchecked") // It is found by these two types.
-  @Override
   default ActionContract<I, O> contract() {
     return (ActionContract<I, O>) HandlerContracts.of(getClass());
   }
@@ -34,22 +33,26 @@ public sealed interface ActionHandler<I extends Record, O> extends Hand<I, O>
    * Acts. One that changes something calls {@link Attempt#fence} directly before each change
    * request.
    */
-  @Override
   Outcome<O> act(I input, Attempt attempt);
 
   /**
    * Previews the action without changing anything. The facts are those named by {@link
    * ActionContract#approvalFacts}.
    */
-  @Override
   Look look(I input, Attempt attempt);
 
   /**
    * Finds out whether a lost attempt had its effect; only called for {@code repeat: probe}, after
    * settling.
    */
-  @Override
   default ProbeAnswer probe(I input, Attempt lost) {
     return new ProbeAnswer.CannotTell(Text.of("probe.none", contract().name()));
   }
+
+  /**
+   * The result of an action.
+   *
+   * @param changed false if everything was as requested already
+   */
+  record Outcome<O>(O output, boolean changed) {}
 }

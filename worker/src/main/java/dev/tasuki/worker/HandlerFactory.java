@@ -243,7 +243,7 @@ final class HandlerFactory {
       LoadedPlugins plugins,
       WorkerStanding standing,
       SideWatch side,
-      MoreHands more) {
+      TestHandlers more) {
     Optional<PayloadStore> store = payloads.payloads();
     PodWorks works = new PodWorks(configuration.pods(), store);
     List<EngineActivity<?, ?>> engine = new ArrayList<>();
@@ -341,7 +341,7 @@ final class HandlerFactory {
             .with(
                 ScriptHandlers.on(
                     configuration, secrets, clusters, aws, systems, payloads.store(), journal))
-            .with(more.handlers())
+            .with(more.all())
             .withPlugins(
                 plugins.handlers(new ContextSources(clusters, aws, outbound, secrets)),
                 plugins::whyUnusable)

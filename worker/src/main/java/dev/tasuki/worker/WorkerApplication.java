@@ -1,5 +1,6 @@
 package dev.tasuki.worker;
 
+import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.configuration.ConfigurationWatch;
 import dev.tasuki.configuration.LastGoodSettings;
@@ -36,11 +37,12 @@ public final class WorkerApplication {
   private WorkerApplication() {}
 
   public static void main(String[] arguments) {
-    main(arguments, new MoreHands(List.of()));
+    serve(arguments, List.of());
   }
 
-  /** A worker that can do more. */
-  public static void main(String[] arguments, MoreHands more) {
+  /** Runs a worker that also has these handlers. Only tests pass any; teams write plug-ins. */
+  public static void serve(String[] arguments, List<? extends ActionHandler<?, ?>> handlers) {
+    TestHandlers more = new TestHandlers(List.copyOf(handlers));
     InternalErrors.exitOnUncaught(System.err);
     int code = run(arguments, new TreeMap<>(System.getenv()), System.err, more);
     if (code != 0) {
@@ -50,11 +52,11 @@ public final class WorkerApplication {
 
   /** Starts, and returns 0 while the worker goes on; or an exit code, with the reason told. */
   static int run(String[] arguments, SortedMap<String, String> environment, PrintStream err) {
-    return run(arguments, environment, err, new MoreHands(List.of()));
+    return run(arguments, environment, err, TestHandlers.NONE);
   }
 
   private static int run(
-      String[] arguments, SortedMap<String, String> environment, PrintStream err, MoreHands more) {
+      String[] arguments, SortedMap<String, String> environment, PrintStream err, TestHandlers more) {
     Optional<Path> file = file(arguments, environment);
     if (file.isEmpty()) {
       err.println(
@@ -108,7 +110,7 @@ public final class WorkerApplication {
   public static Optional<ApplicationContext> start(
       TasukiConfiguration configuration, Secrets secrets, Verifier verifier, PrintStream err) {
     try {
-      return Optional.of(assemble(configuration, secrets, verifier, new MoreHands(List.of())));
+      return Optional.of(assemble(configuration, secrets, verifier, TestHandlers.NONE));
     } catch (RuntimeException e) {
       var _ = report(configuration, e, err);
       return Optional.empty();
@@ -116,7 +118,7 @@ public final class WorkerApplication {
   }
 
   private static ApplicationContext assemble(
-      TasukiConfiguration configuration, Secrets secrets, Verifier verifier, MoreHands more) {
+      TasukiConfiguration configuration, Secrets secrets, Verifier verifier, TestHandlers more) {
     ApplicationContext context =
         ApplicationContext.builder()
             .deduceEnvironment(false)
@@ -136,7 +138,7 @@ public final class WorkerApplication {
     context.registerSingleton(TasukiConfiguration.class, configuration);
     context.registerSingleton(Secrets.class, secrets);
     context.registerSingleton(Verifier.class, verifier);
-    context.registerSingleton(MoreHands.class, more);
+    context.registerSingleton(TestHandlers.class, more);
     try {
       context.start();
       context.getBean(EmbeddedServer.class).start();

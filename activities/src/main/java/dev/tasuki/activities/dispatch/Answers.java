@@ -2,7 +2,7 @@ package dev.tasuki.activities.dispatch;
 
 import dev.tasuki.activities.evidence.StepEvidence;
 import dev.tasuki.activity.ActionHandler;
-import dev.tasuki.activity.Hand.Outcome;
+import dev.tasuki.activity.ActionHandler.Outcome;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;

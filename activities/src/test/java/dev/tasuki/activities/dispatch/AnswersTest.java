@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
 import dev.tasuki.activities.outbound.KnownSecrets;
 import dev.tasuki.activities.outbound.OutsideText;
-import dev.tasuki.activity.Hand;
+import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.ContractFacts;
@@ -72,7 +72,7 @@ final class AnswersTest {
   void whatTheSharedFunctionsAlterIsRecordedAndWhatTheyLeaveIsNot() {
     ActionAnswer answer =
         Answers.recorded(() ->
-            new Hand.Outcome<>(
+            new ActionHandler.Outcome<>(
                 Map.of(
                     "masked", "It said: " + Masks.over("password=hunter2x"),
                     "known", new KnownSecrets(List.of("tok-123")).removedFrom("a tok-123"),
@@ -91,7 +91,7 @@ final class AnswersTest {
   void aMarkThatTheTargetItselfWroteIsReal() {
     assertThat(
             Answers.recorded(
-                    () -> new Hand.Outcome<>(Map.of("text", Masks.over("*** [secret] ***")), false))
+                    () -> new ActionHandler.Outcome<>(Map.of("text", Masks.over("*** [secret] ***")), false))
                 .altered())
         .isEmpty();
   }
@@ -100,7 +100,7 @@ final class AnswersTest {
   void theRecordOfThousandsOfMaskedItemsStaysSmallAndKeepsTheirNamesUsable() {
     List<?> items = Collections.nCopies(5_000, Map.of("name", "a", "env", List.of("(hidden)")));
     Alterations altered =
-        Answers.recorded(() -> new Hand.Outcome<>(Map.of("items", items), false))
+        Answers.recorded(() -> new ActionHandler.Outcome<>(Map.of("items", items), false))
             .alterations()
             .bounded();
 

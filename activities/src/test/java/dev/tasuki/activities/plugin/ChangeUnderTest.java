@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.activities.dispatch.Calls;
 import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand;
+import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.declared.ActionOrigin;
 import dev.tasuki.catalogue.declared.ContractFile;
@@ -78,7 +78,7 @@ final class ChangeUnderTest implements Change<ChangeUnderTest.Input, ChangeUnder
             CompiledPlugin.UNCONNECTED));
   }
 
-  Hand.Outcome<Object> act(Attempt attempt, String... members) {
+  ActionHandler.Outcome<Object> act(Attempt attempt, String... members) {
     return handler(members).act(INPUT, attempt);
   }
 

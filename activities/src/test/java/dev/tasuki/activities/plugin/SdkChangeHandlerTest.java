@@ -9,7 +9,7 @@ import dev.tasuki.activities.dispatch.Calls;
 import dev.tasuki.activities.dispatch.RecordingAttempt;
 import dev.tasuki.activities.plugin.ChangeUnderTest.Output;
 import dev.tasuki.activity.ApprovedFacts;
-import dev.tasuki.activity.Hand;
+import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;
@@ -64,7 +64,7 @@ final class SdkChangeHandlerTest {
 
   @Test
   void aChangeIsAppliedOnlyWithTheApprovedFacts() {
-    assertThat(change.act(attempt)).isEqualTo(new Hand.Outcome<>(Map.of("previous", "off"), true));
+    assertThat(change.act(attempt)).isEqualTo(new ActionHandler.Outcome<>(Map.of("previous", "off"), true));
 
     assertThat(change.fails(RunbookError.APPROVAL_STALE, new RecordingAttempt(APPROVED)))
         .contains("state");
@@ -154,7 +154,7 @@ final class SdkChangeHandlerTest {
     change.apply = context -> context.unchanged(ChangeUnderTest.previous(context));
 
     assertThat(change.act(new RecordingAttempt(repeat), IDEMPOTENT))
-        .isEqualTo(new Hand.Outcome<>(Map.of("previous", "off"), true));
+        .isEqualTo(new ActionHandler.Outcome<>(Map.of("previous", "off"), true));
     assertThat(change.act(new RecordingAttempt(CALL), IDEMPOTENT).changed()).isFalse();
   }
 
@@ -181,7 +181,7 @@ final class SdkChangeHandlerTest {
     change.probe = context -> Probe.happened(ChangeUnderTest.previous(context));
 
     assertThat(change.act(repeat, IDEMPOTENT))
-        .isEqualTo(new Hand.Outcome<>(Map.of("previous", "off"), true));
+        .isEqualTo(new ActionHandler.Outcome<>(Map.of("previous", "off"), true));
     assertThat(change.applied).hasValue(1);
   }
 

@@ -84,98 +84,7 @@ public record ActionCall(
     next = List.copyOf(next);
   }
 
-  /** A call as the tests of own actions construct it against 0.5.0. */
-  public ActionCall(
-      SortedMap<String, Object> input,
-      Target target,
-      RunReference run,
-      Mode mode,
-      String step,
-      int group,
-      int attempt,
-      Optional<SortedMap<String, Object>> approvedFacts,
-      Optional<SortedMap<String, Object>> hint,
-      Optional<GateProof> approval,
-      Optional<Risk> risk,
-      Lineage lineage,
-      List<String> cleared,
-      Optional<Keeping> keeping,
-      List<Signed<CommandRecord>> changes,
-      Optional<Signed<CommandRecord>> pass,
-      Optional<Integer> turnedAway,
-      List<NextRead> next,
-      Optional<Instant> alertResolved,
-      Optional<Execution> execution) {
-    this(
-        input,
-        target,
-        run,
-        mode,
-        step,
-        group,
-        attempt,
-        approvedFacts,
-        hint,
-        approval,
-        risk,
-        lineage,
-        cleared,
-        keeping,
-        changes,
-        pass,
-        turnedAway,
-        next,
-        alertResolved,
-        execution,
-        Optional.empty(),
-        Optional.empty());
-  }
-
-  /** A call without an execution, as the tests of own actions construct it. */
-  public ActionCall(
-      SortedMap<String, Object> input,
-      Target target,
-      RunReference run,
-      Mode mode,
-      String step,
-      int group,
-      int attempt,
-      Optional<SortedMap<String, Object>> approvedFacts,
-      Optional<SortedMap<String, Object>> hint,
-      Optional<GateProof> approval,
-      Optional<Risk> risk,
-      Lineage lineage,
-      List<String> cleared,
-      Optional<Keeping> keeping,
-      List<Signed<CommandRecord>> changes,
-      Optional<Signed<CommandRecord>> pass,
-      Optional<Integer> turnedAway,
-      List<NextRead> next,
-      Optional<Instant> alertResolved) {
-    this(
-        input,
-        target,
-        run,
-        mode,
-        step,
-        group,
-        attempt,
-        approvedFacts,
-        hint,
-        approval,
-        risk,
-        lineage,
-        cleared,
-        keeping,
-        changes,
-        pass,
-        turnedAway,
-        next,
-        alertResolved,
-        Optional.empty());
-  }
-
-  /** One whose whole answer is wanted. */
+  /** A call that keeps the whole result. The methods below add its optional parts. */
   public ActionCall(
       SortedMap<String, Object> input,
       Target target,
@@ -209,6 +118,8 @@ public record ActionCall(
         Optional.empty(),
         Optional.empty(),
         List.of(),
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }

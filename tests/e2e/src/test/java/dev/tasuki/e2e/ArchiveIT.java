@@ -96,42 +96,6 @@ final class ArchiveIT {
         .contains("none.yml");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"testing.RunbookTestApplication", "trial.TrialApplication"})
-  void theReleasedMainClassesOfRunbookTestsStillPlayACase(String name) throws Exception {
-    assertThat(
-            runMainClass(
-                "sandbox",
-                "dev.tasuki.sandbox." + name,
-                "--case 'diagnose changes nothing' docs/examples/node-drain.test.yaml"))
-        .contains("passed")
-        .endsWith("exit code 0\n");
-  }
-
-  @Test
-  void theReleasedMainClassOfAlertTestsStillSaysWhatWouldStart() throws Exception {
-    assertThat(
-            runMainClass(
-                "starter",
-                "dev.tasuki.starter.alert.AlertTrialApplication",
-                "docs/examples/alerts/alertmanager.json tasuki.yml alertmanager '' text"))
-        .contains("node-replace, trigger 1: would start on prod-a")
-        .endsWith("exit code 0\n");
-  }
-
-  private static String runMainClass(String module, String name, String arguments)
-      throws Exception {
-    String typed =
-        """
-        cd "$0" && "$JAVA_HOME/bin/java" $JAVA_OPTS -cp "lib/$1-$2.jar:$(cat "lib/$1.classpath")" %s %s
-        echo "exit code $?"
-        """
-            .formatted(name, arguments);
-    return run(
-        SharedRelease.QUICK_JVM,
-        List.of("sh", "-c", typed, installed.toString(), module, Release.VERSION));
-  }
-
   @Test
   void eachJarIsThereOnceAndForAnApplicationThatTakesIt() throws Exception {
     Set<String> taken = new TreeSet<>();

@@ -24,20 +24,19 @@ final class ManualLinksTest {
 
   private static final Map<Path, List<String>> ANCHORS = new ConcurrentHashMap<>();
 
-  /** Holds a forwarding page for each path that an earlier release printed and stored. */
-  private static final Path ARCHIVE = CHECKOUT.resolve("dist/src/main/archive");
-
   @Test
   void everyPathOfTheManualThatTheProductPrintsExists() throws Exception {
     List<String> printed = new ArrayList<>();
-    for (String file : Checkout.files("*/src/main/*", "deploy", "runbook-defs/library", ":!*.md")) {
+    for (String file :
+        Checkout.files(
+            "*/src/main/*", "deploy", "runbook-defs/library", ":!*.md", ":!*/message/released*")) {
       String text = Files.readString(CHECKOUT.resolve(file), ISO_8859_1);
       if (text.contains("docs/")) {
         MANUAL_PATH.matcher(text).results().map(MatchResult::group).forEach(printed::add);
       }
     }
     assertThat(printed).contains("docs/reference/configuration.md");
-    assertThat(printed).allMatch(path -> exists(CHECKOUT, path) || exists(ARCHIVE, path));
+    assertThat(printed).allMatch(path -> exists(CHECKOUT, path));
   }
 
   @Test

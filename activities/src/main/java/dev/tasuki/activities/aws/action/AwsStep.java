@@ -6,7 +6,7 @@ import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.aws.call.AwsError;
 import dev.tasuki.activities.aws.call.ErrorCodes;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand.Outcome;
+import dev.tasuki.activity.ActionHandler.Outcome;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;

@@ -4,7 +4,7 @@ import dev.tasuki.activities.git.BranchUpdates;
 import dev.tasuki.activities.git.GitRepositories;
 import dev.tasuki.activities.git.RemoteRepository;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand.Outcome;
+import dev.tasuki.activity.ActionHandler.Outcome;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.catalogue.git.MergePullRequest;

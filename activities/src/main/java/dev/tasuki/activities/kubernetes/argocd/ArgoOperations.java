@@ -6,7 +6,7 @@ import dev.tasuki.activities.kubernetes.object.Resumed;
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand.Outcome;
+import dev.tasuki.activity.ActionHandler.Outcome;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.argocd.OperationEnd;
 import dev.tasuki.problem.RunbookError;

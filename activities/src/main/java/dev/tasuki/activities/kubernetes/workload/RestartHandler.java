@@ -11,7 +11,7 @@ import dev.tasuki.activities.kubernetes.object.RunMark;
 import dev.tasuki.activities.kubernetes.view.Metadata;
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand.Outcome;
+import dev.tasuki.activity.ActionHandler.Outcome;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.workload.Restart;

@@ -25,7 +25,7 @@ import java.util.SortedMap;
  * declared order, so that equal values have equal text. A list or a map that is missing is read as
  * an empty one ({@link LeavesOutEmpty}). No number is rounded ({@link ExactNumbers}).
  */
-public class Json {
+public final class Json {
   private static final ObjectMapper MAPPER =
       missingAsEmpty(
           ExactNumbers.mapper(
@@ -48,13 +48,12 @@ public class Json {
               .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
               .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
               .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-              // A worker that is one release behind reads what a newer starter wrote.
+              // Stored values may have fields that their records no longer have.
               .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
               .build());
   private static final TypeReference<SortedMap<String, Object>> TREE = new TypeReference<>() {};
 
-  /** For the class under the released name only. */
-  protected Json() {}
+  private Json() {}
 
   private static ObjectMapper missingAsEmpty(ObjectMapper mapper) {
     for (Class<?> type : List.of(List.class, SortedMap.class)) {

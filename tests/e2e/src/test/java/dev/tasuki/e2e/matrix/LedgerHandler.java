@@ -2,7 +2,7 @@ package dev.tasuki.e2e.matrix;
 
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHand;
+import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;
@@ -16,7 +16,7 @@ import java.util.Map;
 
 /** Changes the ledger as a handler of Tasuki would: reads, fences, changes, and reads once more. */
 @SuppressWarnings("deprecation") // An own action as the releases had them: it must still run.
-final class LedgerHandler implements PreparingHand<Input, Output> {
+final class LedgerHandler implements PreparingHandler<Input, Output> {
   private final LedgerCaller ledger;
   private final LedgerAction kind;
   private final boolean erases;
@@ -55,7 +55,7 @@ final class LedgerHandler implements PreparingHand<Input, Output> {
   @Override
   public ProbeAnswer probe(Input input, Attempt lost) {
     if (kind != LedgerAction.PROBE) {
-      return PreparingHand.super.probe(input, lost);
+      return PreparingHandler.super.probe(input, lost);
     }
     return send(Ask.What.FIND, input, lost.call(), LedgerAction.HELD).equals("there")
         ? new ProbeAnswer.Happened(new ActionAnswer(Json.tree(new Output(input.entry())), true))

@@ -1,6 +1,5 @@
 package dev.tasuki.e2e.matrix;
 
-import dev.tasuki.worker.MoreHands;
 import dev.tasuki.worker.WorkerApplication;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
@@ -25,9 +24,8 @@ public final class MatrixWorker {
       defineClasses(Path.of(build));
     }
     String ledger = System.getProperty(LEDGER, "");
-    WorkerApplication.main(
+    WorkerApplication.serve(
         arguments,
-        new MoreHands(
             Stream.concat(
                     Stream.of(new ReadOnlyHandler(ledger)),
                     Arrays.stream(LedgerAction.values())
@@ -35,7 +33,7 @@ public final class MatrixWorker {
                             Stream.of(
                                 new LedgerHandler(ledger, kind, false),
                                 new LedgerHandler(ledger, kind, true))))
-                .toList()));
+                .toList());
   }
 
   /** With the folder at the front of its class path, the JVM would not use its class archive. */

@@ -1,7 +1,7 @@
 package dev.tasuki.e2e.matrix;
 
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHand;
+import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /** Reads whether an entry is in the ledger; what was accepted may have failed since. */
 @SuppressWarnings("deprecation") // An own action as the releases had them: it must still run.
-final class ReadOnlyHandler implements ReadingHand<ReadOnlyHandler.Input, ReadOnlyHandler.Output> {
+final class ReadOnlyHandler implements ReadingHandler<ReadOnlyHandler.Input, ReadOnlyHandler.Output> {
   static final String ACTION = "ledger.look";
 
   static final ActionContract<Input, Output> CONTRACT =

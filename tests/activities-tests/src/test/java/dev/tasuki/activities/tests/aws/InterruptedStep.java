@@ -13,7 +13,7 @@ import dev.tasuki.activities.shipped.BundledHandlers;
 import dev.tasuki.activities.shipped.TypedAwsHandlers;
 import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Hand.Outcome;
+import dev.tasuki.activity.ActionHandler.Outcome;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.common.base.Throwables;
 import dev.tasuki.activities.outbound.SystemFailure;
-import dev.tasuki.activity.Hand.Outcome;
+import dev.tasuki.activity.ActionHandler.Outcome;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.git.MergePullRequest;
 import dev.tasuki.problem.RunbookError;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.activities.kubernetes.access.KubernetesFailures;
-import dev.tasuki.activity.Hand.Outcome;
+import dev.tasuki.activity.ActionHandler.Outcome;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import dev.tasuki.catalogue.kubernetes.node.UncordonNode;

@@ -4,7 +4,7 @@ import static dev.tasuki.activities.tests.kubernetes.Refusals.assertRefused;
 import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.activity.Hand.Outcome;
+import dev.tasuki.activity.ActionHandler.Outcome;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.kubernetes.DeleteObject;
 import dev.tasuki.problem.RunbookError;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.activities.dispatch.FailureMapper;
 import dev.tasuki.activities.dispatch.FailureMapper.Progress;
 import dev.tasuki.activities.kubernetes.access.KubernetesFailures;
-import dev.tasuki.activity.Hand.Outcome;
+import dev.tasuki.activity.ActionHandler.Outcome;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.argocd.PauseAutosync;
 import dev.tasuki.catalogue.argocd.ResumeAutosync;

@@ -14,7 +14,7 @@ import dev.tasuki.activities.kubernetes.control.ManagementCheckup;
 import dev.tasuki.activities.kubernetes.control.RunningSync;
 import dev.tasuki.activities.kubernetes.node.Uploads;
 import dev.tasuki.activities.shipped.ShippedHandlers;
-import dev.tasuki.activity.Hand.Outcome;
+import dev.tasuki.activity.ActionHandler.Outcome;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.argocd.PauseAutosync;

@@ -5,7 +5,7 @@ import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.activity.Hand.Outcome;
+import dev.tasuki.activity.ActionHandler.Outcome;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.kubernetes.ForceDeletePod;
 import dev.tasuki.catalogue.kubernetes.PrunePods;
