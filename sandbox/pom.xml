@@ -27,7 +27,7 @@
     <dependency>
       <groupId>dev.tasuki</groupId>
       <artifactId>test-runner</artifactId>
-      <!-- Only for a released main class. It is optional, so that the command line never sees it. -->
+      <!-- Only for the order of the build. It is optional, so that the command line never sees it. -->
       <optional>true</optional>
     </dependency>
     <dependency>

@@ -40,7 +40,6 @@ config:
       current: history-1
       known: [{ id: history-1, key: "file:/run/secrets/tasuki-history/history.key" }]
       required-from: "1970-01-01T00:00:00Z"
-      encrypt: true
   journal:                              # on a volume that the chart creates
     signing: { id: journal-1, key: "file:/run/secrets/tasuki-journal/journal.key" }
     verifying:

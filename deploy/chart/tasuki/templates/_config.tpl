@@ -51,9 +51,9 @@
 {{- end -}}
 {{- end -}}
 
-{{/* Empty without one. Values of an earlier release, reused by an upgrade, do not have the key. */}}
+{{/* Empty without one. */}}
 {{- define "tasuki.payloadVolume" -}}
-{{- if dig "volume" true .Values.payloads }}yes{{ end -}}
+{{- if .Values.payloads.volume }}yes{{ end -}}
 {{- end -}}
 
 {{/* As JSON, the volume with the plug-ins; empty without one. */}}

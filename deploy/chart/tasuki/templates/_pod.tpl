@@ -190,10 +190,6 @@ spec:
 {{- define "tasuki.securityContext" -}}
 {{- $pods := .Values.pods -}}
 {{- $context := dict "runAsNonRoot" true "fsGroupChangePolicy" "OnRootMismatch" "seccompProfile" (dict "type" "RuntimeDefault") -}}
-{{- /* An upgrade with --reuse-values has the defaults of release 0.4, which lack the ids and these two keys. */ -}}
-{{- if not (and (hasKey .Values "fullnameOverride") (hasKey $pods "assignedUser")) -}}
-{{- $context = merge $context (dict "runAsUser" 10001 "runAsGroup" 10001 "fsGroup" 10001) -}}
-{{- end -}}
 {{- range $key, $value := $pods.securityContext -}}
 {{- $context = ternary (omit $context $key) (set $context $key $value) (kindIs "invalid" $value) -}}
 {{- end -}}

@@ -1,5 +1,4 @@
-{{- /* Values of an earlier release, reused by an upgrade, do not have the key. */}}
-{{- $monitoring := default dict .Values.monitoring }}
+{{- $monitoring := .Values.monitoring }}
 {{- $labels := merge (include "tasuki.labels" (list . "monitoring") | fromYaml) (default dict $monitoring.labels) }}
 {{- if $monitoring.podMonitor }}
 {{- if and .Values.networkPolicy.enabled (not .Values.networkPolicy.managementFrom) }}

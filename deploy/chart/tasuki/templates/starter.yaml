@@ -23,8 +23,8 @@ spec:
   selector:
     matchLabels:
       {{- include "tasuki.selector" (list . "starter") | nindent 6 }}
-  strategy:
-    rollingUpdate: { maxUnavailable: 0, maxSurge: 1 }
+  # Pods of two releases must not run together.
+  strategy: { type: Recreate }
   template:
     {{- include "tasuki.pod" (dict "root" . "component" "starter" "kind" "starter" "own" .Values.starter "account" $name "port" 9090 "token" false) | nindent 4 }}
 ---

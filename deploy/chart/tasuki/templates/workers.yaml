@@ -27,8 +27,8 @@ spec:
   selector:
     matchLabels:
       {{- include "tasuki.selector" (list $ $component) | nindent 6 }}
-  strategy:
-    rollingUpdate: { maxUnavailable: 0, maxSurge: 1 }
+  # Pods of two releases must not run together.
+  strategy: { type: Recreate }
   template:
     {{- include "tasuki.pod" (dict "root" $ "component" $component "kind" "worker" "own" $worker "account" $name "port" 9091 "token" (ne $cluster "none")) | nindent 4 }}
 ---

@@ -19,7 +19,7 @@ premise:                                  # checked again after approval; if fal
 parameters:
   pipeline: { type: string, max: 100, description: Its name in CodePipeline; for GitHub the project in tasuki.yml }
   githubRun: { type: string, default: "", pattern: "[0-9]{0,20}", description: The id of a run of GitHub Actions }
-  fixed: { type: bool, formerly: mended, default: false, description: The missing permission or credential has been fixed }
+  fixed: { type: bool, default: false, description: The missing permission or credential has been fixed }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 triggers:
   - source: eventbridge

@@ -3,12 +3,12 @@ title: The primary of the cache is the same, and its replica is up to date
 parameters:
   group: { type: name, description: Id of the replication group }
   primary: { type: string, description: The node that must still be the primary }
-  failoverTarget: { type: string, formerly: heir, description: The failover target }
+  failoverTarget: { type: string, description: The failover target }
   maxLagMillis: { type: int, description: The maximum replication lag }
   lagMayBeUnknown: { type: bool, description: Accept that the lag is unknown }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
-  - { id: latest, run: db-cache-state, with: { group: "${params.group}", heir: "${params.failoverTarget}", region: "${params.region}" } }
+  - { id: latest, run: db-cache-state, with: { group: "${params.group}", failoverTarget: "${params.failoverTarget}", region: "${params.region}" } }
   - id: same
     assert: steps.latest.primary == params.primary && steps.latest.heir == params.failoverTarget
     message: ${params.group} has failed over already, or has lost ${params.failoverTarget}. Abort this run.

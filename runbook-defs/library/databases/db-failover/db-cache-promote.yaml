@@ -7,12 +7,12 @@ summary: >-
 region: ${params.region}
 parameters:
   group: { type: name, description: Id of the replication group }
-  failoverTarget: { type: string, formerly: heir, description: The failover target; empty for a replica in another zone }
+  failoverTarget: { type: string, description: The failover target; empty for a replica in another zone }
   maxLagMillis: { type: int, description: The maximum replication lag }
   lagMayBeUnknown: { type: bool, description: Accept that the lag is unknown }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
-  - { id: was, run: db-cache-state, with: { group: "${params.group}", heir: "${params.failoverTarget}" } }
+  - { id: was, run: db-cache-state, with: { group: "${params.group}", failoverTarget: "${params.failoverTarget}" } }
   - set:
       failoverTarget: steps.was.heir
       lag: 'translated(steps.was.lagMillis < 0 ? "behind by an unknown time" : fill("about {0} ms behind", steps.was.lagMillis))'
@@ -50,7 +50,7 @@ steps:
     lock: database/${params.group}
     guards:
       - db-cache-has-heir:
-          { group: "${params.group}", primary: "${steps.was.primary}", heir: "${vars.failoverTarget}",
+          { group: "${params.group}", primary: "${steps.was.primary}", failoverTarget: "${vars.failoverTarget}",
             maxLagMillis: "${params.maxLagMillis}", lagMayBeUnknown: "${params.lagMayBeUnknown}" }
     steps:
       - id: manual

@@ -3,7 +3,7 @@ title: Find the primary of an ElastiCache group and its failover target
 region: ${params.region}
 parameters:
   group: { type: name, description: Id of the replication group }
-  failoverTarget: { type: string, formerly: heir, description: The failover target; empty for a replica in another zone }
+  failoverTarget: { type: string, description: The failover target; empty for a replica in another zone }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - id: group

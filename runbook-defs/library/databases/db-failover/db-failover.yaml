@@ -21,7 +21,7 @@ parameters:
   database: { type: name, description: Its identifier in AWS }
   kind: { type: string, default: cluster, choices: [cluster, instance, global, elasticache, memorydb], description: The kind of database }
   region: { type: string, default: "", description: "Empty for the target's region; for a global database, the region that takes over" }
-  failoverTarget: { type: string, formerly: heir, default: "", max: 63, description: The reader to promote; empty picks the best one. RDS for MySQL chooses by itself }
+  failoverTarget: { type: string, default: "", max: 63, description: The reader to promote; empty picks the best one. RDS for MySQL chooses by itself }
   maxLagMillis: { type: int, default: 5000, min: 0, max: 600000, description: The maximum lag of that reader; not used for a global database }
   despite: { type: list, of: string, default: [], max: 3,
              description: "Fail over despite any of unknown-lag, no-backup, pending-change; approvers see it" }
@@ -54,7 +54,7 @@ triggers:                                 # "start: propose" diagnoses, and a re
             kind: '${{"db": "instance", "cluster": "cluster", "replicationgroup": "elasticache"}[alert.labels.entity.split(":")[5]]}' }
 
 steps:                                    # a false assert undoes and ends the run; a false guard or a late "within" holds the run
-  # Other kinds. Blocks and guards get failoverTarget under its former name, since a team's replacement may know only that.
+  # Other kinds of database.
   - id: global
     title: Move the global database to another region after approval, and end the run
     when: params.kind == "global"
@@ -63,7 +63,7 @@ steps:                                    # a false assert undoes and ends the r
   - id: cache                             # needs approval, and ends the run
     when: params.kind == "elasticache"
     run: db-cache-promote
-    with: { group: "${params.database}", heir: "${params.failoverTarget}", maxLagMillis: "${params.maxLagMillis}",
+    with: { group: "${params.database}", failoverTarget: "${params.failoverTarget}", maxLagMillis: "${params.maxLagMillis}",
             lagMayBeUnknown: "${'unknown-lag' in params.despite}" }
   - id: memory                            # ends the run
     when: params.kind == "memorydb"
@@ -142,7 +142,7 @@ steps:                                    # a false assert undoes and ends the r
     lock: database/${steps.db.name}
     guards:
       - db-has-heir: { database: "${steps.db.name}", isCluster: "${steps.db.isCluster}", writer: "${steps.db.writer}",
-                       heir: "${vars.failoverTarget}", maxLagMillis: "${params.maxLagMillis}",
+                       failoverTarget: "${vars.failoverTarget}", maxLagMillis: "${params.maxLagMillis}",
                        despite: "${params.despite}" }
     steps:
       - when: steps.db.isCluster

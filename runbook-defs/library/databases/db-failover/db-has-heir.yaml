@@ -4,7 +4,7 @@ parameters:
   database: { type: name, description: Its identifier }
   isCluster: { type: bool, description: The identifier is that of a cluster }
   writer: { type: string, description: The instance that must still be the writer }
-  failoverTarget: { type: string, formerly: heir, description: The failover target }
+  failoverTarget: { type: string, description: The failover target }
   maxLagMillis: { type: int, default: 5000, description: The maximum replication lag }
   despite: { type: list, of: string, default: [], description: "Accepted: unknown-lag, no-backup, pending-change" }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }

@@ -1,7 +1,7 @@
 test: database
 cases:
   - name: the commands for another machine are tasks, and the rollback is skipped
-    people:
+    responders:
       - { at: outline1, by: jiro, answer: { next: continue } }
       - { at: line3, by: jiro, answer: { next: done } }
       - { at: line8, by: jiro, answer: { next: skip } }

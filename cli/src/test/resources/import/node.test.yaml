@@ -4,7 +4,7 @@ cases:
     answers:
       run32: { outputs: { var_INSTANCE: i-1 } }
       run36: {}
-    people:
+    responders:
       - { at: outline1, by: jiro, answer: { next: continue } }
       - { at: line7, by: jiro, answer: { next: done } }
       - { at: section9, by: jiro, answer: { needed: true } }
@@ -24,7 +24,7 @@ cases:
       inputs:
         run36: { env: { VAR_INSTANCE: i-1 } }
   - name: a responder stops the run before any change
-    people:
+    responders:
       - { at: outline1, by: jiro, answer: { next: continue } }
       - { at: line7, by: jiro, answer: { next: done } }
       - { at: section9, by: jiro, answer: { needed: true } }
@@ -34,7 +34,7 @@ cases:
     params: { nodeName: n1 }
     answers:
       run14: { exitCode: 99 }
-    people:
+    responders:
       - { at: outline1, by: jiro, answer: { next: continue } }
       - { at: line7, by: jiro, answer: { next: done } }
       - { at: section9, by: jiro, answer: { needed: true } }
@@ -46,7 +46,7 @@ cases:
   - name: a dry run has no result of a check, and asks nothing about it
     mode: dry-run
     params: { nodeName: n1 }
-    people:
+    responders:
       - { at: dryRun, by: jiro, answer: {} }
       - { at: outline1, by: jiro, answer: { next: continue } }
       - { at: line7, by: jiro, answer: { next: done } }

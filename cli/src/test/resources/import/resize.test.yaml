@@ -8,7 +8,7 @@ cases:
       name: { outputs: { tag: x } }
       resize: {}
       tag: {}
-    people:
+    responders:
       - { at: stop, by: hanako, approve: true }
       - { at: name, by: hanako, approve: true }
       - { at: resize, by: hanako, approve: true }

@@ -17,7 +17,7 @@ given:
     door: {}
     denied: { evaluationResults: [ { evalActionName: "s3:GetObject", evalDecision: explicitDeny } ] }
     silent: { userName: deploy }
-  people:
+  responders:
     - { at: judge, by: jiro, answer: { dependants: shop-api } }
     - { at: contain, by: taro, approve: true }
     - { at: contain, by: hanako, approve: true }
@@ -25,11 +25,11 @@ given:
 cases:
   - name: diagnose changes nothing
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, ran: [] }
   - name: key, user and console are closed
     expect: { outcome: done, ran: [key, everything, door] }
   - name: a key of somebody else is refused
     answers: { lastUsed: { userName: taro } }
-    people: []
+    responders: []
     expect: { outcome: refused, message: belongs to taro, ran: [] }

@@ -13,13 +13,13 @@ given:
     failover: { dbCluster: { dbClusterIdentifier: shop, status: failing-over } }
     turned: { dbClusters: [ { dbClusterIdentifier: shop, status: available, dbClusterMembers: [ { dbInstanceIdentifier: shop-2, isClusterWriter: true } ] } ] }
     application: { ok: true }
-  people:
+  responders:
     - { at: pick, by: hanako, answer: { replica: shop-2 } }
     - { at: failover, by: taro, approve: true }
 cases:
   - name: diagnose changes nothing
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, ran: [] }
   - name: the other instance writes
     expect: { outcome: done, ran: [failover], outputs: { writer: shop-2 } }
@@ -27,16 +27,16 @@ cases:
     answers:
       members: { dbClusters: [ { status: failing-over, dbClusterMembers: [ { dbInstanceIdentifier: shop-1, isClusterWriter: true } ] } ] }
       byItself: [ { dbClusters: [ { status: failing-over } ] }, { dbClusters: [ { status: available } ] } ]
-    people: []
+    responders: []
     expect: { outcome: no-action, ran: [] }
   - name: without a replica it is handed over
     answers:
       members: { dbClusters: [ { status: available, dbClusterMembers: [ { dbInstanceIdentifier: shop-1, isClusterWriter: true } ] } ] }
-    people: []
+    responders: []
     expect: { outcome: handed-over, message: no replica, ran: [] }
   - name: a cluster that is not at rest holds
     answers: { database-calm: { holds: false } }
-    people:
+    responders:
       - { at: pick, by: hanako, answer: { replica: shop-2 } }
       - { at: failover, by: taro, approve: true }
       - { at: failover, by: hanako, choose: undo, reason: it is being modified }

@@ -20,7 +20,7 @@ given:
     groupUpdate: { update: { id: u-3 } }
     groupThere: { nodegroup: { nodegroupName: workers, status: ACTIVE, version: "1.34" } }
     soak: { items: [ { name: n1, ready: true } ] }
-  people:
+  responders:
     - { at: ready, by: hanako, answer: {} }
     - { at: controlPlane, by: taro, approve: true }
     - { at: controlPlane, by: jiro, approve: true }
@@ -30,7 +30,7 @@ given:
 cases:
   - name: diagnose changes nothing
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, ran: [] }
   - name: one minor up, and a week to go back
     expect:
@@ -39,5 +39,5 @@ cases:
       finally: [heard]
   - name: two minors at once are refused
     params: { version: "1.35" }
-    people: []
+    responders: []
     expect: { outcome: refused, message: one minor up, ran: [] }

@@ -11,12 +11,12 @@ given:
     csirt: { messageId: m1 }
     page: { changed: true }
     answered: { acknowledged: true }
-  people:
+  responders:
     - { at: triage, by: hanako, answer: { severity: sev1, commander: hanako } }
 cases:
   - name: diagnose changes nothing
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, ran: [] }
   - name: everybody hears of it
     expect: { outcome: done, ran: [ticket, channel, announce, page], outputs: { severity: sev1, ticket: "https://tracker.example/OPS-1" } }
@@ -24,16 +24,16 @@ cases:
     answers: { channel: { error: denied } }
     expect: { outcome: done, ran: [ticket, page] }
   - name: an attacker brings CSIRT in
-    people:
+    responders:
       - { at: triage, by: hanako, answer: { severity: sev2, security: true, commander: hanako } }
     expect: { outcome: done, ran: [ticket, channel, announce, csirt, page] }
   - name: nobody answers, and somebody calls
     answers: { answered: { acknowledged: false } }
-    people:
+    responders:
       - { at: triage, by: hanako, answer: { severity: sev1, commander: hanako } }
       - { at: call, by: hanako, answer: {} }
     expect: { outcome: done, asked: [triage, call] }
   - name: nobody is hit
-    people:
+    responders:
       - { at: triage, by: hanako, answer: { severity: sev4, commander: hanako } }
     expect: { outcome: no-action, ran: [] }

@@ -16,13 +16,13 @@ given:
     back: { items: [ { name: n2, ready: true }, { name: n3, ready: true }, { name: n4, ready: true }, { name: n5, ready: true }, { name: n6, ready: true } ] }
     settled: { items: [ { name: n2, ready: true }, { name: n6, ready: true } ] }
     quiet: { firing: false }
-  people:
+  responders:
     - { at: pick, by: hanako, answer: { nodes: [n1] }, after: 2m }
     - { at: replace, by: taro, approve: true }
 cases:
   - name: diagnose changes nothing
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, ran: [] }
   - name: a node that stays ill is replaced
     expect:
@@ -34,21 +34,21 @@ cases:
   - name: nodes that recover are left alone
     answers:
       recovers: { items: [ { name: n1, ready: true } ] }
-    people: []
+    responders: []
     expect: { outcome: no-action, ran: [] }
   - name: more than a fifth is no node fault
     answers:
       fleet: { items: [ { name: n1, ready: false }, { name: n2, ready: true } ] }
-    people: []
+    responders: []
     expect: { outcome: refused, message: no node fault, ran: [] }
   - name: a denial changes nothing
-    people:
+    responders:
       - { at: pick, by: hanako, answer: { nodes: [n1] } }
       - { at: replace, by: taro, approve: false, reason: not tonight }
     expect: { outcome: denied, ran: [] }
   - name: a refused termination is undone in reverse
     answers: { terminate: { error: denied } }
-    people:
+    responders:
       - { at: pick, by: hanako, answer: { nodes: [n1] } }
       - { at: replace, by: taro, approve: true }
       - { at: each.0/terminate, by: hanako, choose: undo, reason: not allowed }

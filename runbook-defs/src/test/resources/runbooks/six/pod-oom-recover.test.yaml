@@ -19,26 +19,26 @@ given:
     whole/before: { replicas: 3, revision: 7 }
     whole/pods: { replicas: 3, readyReplicas: 3, updatedReplicas: 3 }
     calm: { items: [] }
-  people:
+  responders:
     - { at: plan, by: hanako, answer: { way: raise, memoryLimit: 1Gi } }
     - { at: raise, by: taro, approve: true }
 cases:
   - name: diagnose changes nothing
     mode: diagnose
-    people: []
+    responders: []
     expect: { outcome: done, ran: [] }
   - name: a higher limit
     expect: { outcome: done, ran: [tidy, pause, raise], outputs: { way: raise } }
   - name: a restart and a ticket for the leak
-    people:
+    responders:
       - { at: plan, by: hanako, answer: { way: restart } }
       - { at: restart, by: taro, approve: true }
     expect: { outcome: done, ran: [tidy, pause, restart, leak] }
   - name: nothing was killed
     answers: { pods: { items: [] } }
-    people: []
+    responders: []
     expect: { outcome: no-action, ran: [] }
   - name: more than twice is refused
-    people:
+    responders:
       - { at: plan, by: hanako, answer: { way: raise, memoryLimit: 2Gi } }
     expect: { outcome: refused, message: more than twice, ran: [] }

@@ -96,13 +96,11 @@ class IncidentCommandsTest {
           action-item 142 test it --owner ben --due 2026-12-01 | ActionItem[what=test it, owner=ben, due=2026-12-01T23:59:59Z, ticket=]
           action-item-ticket 142 1 OPS-7 | ActionItemTicket[number=1, ticket=OPS-7]
           action-item-done 142 1 | ActionItemDone[number=1, text=]
-          news 142 it is back --outside | StatusUpdate[text=it is back, outside=true]
           severity 142 1 all fail | SetSeverity[severity=SEV1, reason=all fail]
           phase 142 monitoring | SetPhase[phase=MONITORING, text=]
           hand-over 142 aiko calm --next stop --next-at 1:00 | HandOver[to=aiko, situation=calm, hypothesis=, next=stop, nextAt=Optional[2026-11-23T01:00:00Z]]
           take 142 | Take[text=]
           deputy 142 ben | Deputy[person=ben]
-          call 142 @dba slow | Call[who=@dba, text=slow]
           fact 142 seen --at 23:50 | Fact[text=seen, at=Optional[2026-11-21T23:50:00Z]]
           attach 142 sha256:ab heap dump | Attach[title=heap dump, reference=sha256:ab]
           link 142 war-room https://a.example | Link[name=war-room, address=https://a.example]
@@ -111,9 +109,6 @@ class IncidentCommandsTest {
           reported 142 gdpr no. 7 | Reported[duty=gdpr, proof=no. 7]
           waive 142 gdpr none hit | Waive[duty=gdpr, reason=none hit]
           settle 142 d1 by hand | Settle[obstacle=d1, proof=by hand]
-          todo 142 test it --owner ben --due 2026-12-01 | ActionItem[what=test it, owner=ben, due=2026-12-01T23:59:59Z, ticket=]
-          todo-ticket 142 1 OPS-7 | ActionItemTicket[number=1, ticket=OPS-7]
-          todo-done 142 1 | ActionItemDone[number=1, text=]
           field 142 occurred 2026-11-22 02:40 | Field[name=occurred, text=2026-11-22T02:40:00Z]
           close 142 false alarm | Close[reason=false alarm]
           sign 142 31 | Sign[revision=31]
@@ -130,21 +125,7 @@ class IncidentCommandsTest {
         run("--help").out.lines().map(line -> line.strip().split(" ", -1)[0]).toList();
     assertThat(words)
         .containsAll(
-            IncidentCommandNames.ofUsers().stream().map(IncidentCommandNames::current).toList());
-  }
-
-  @Test
-  void helpListsNoFormerName() {
-    assertThat(run("--help").out).contains("metrics").doesNotContain("news", "todo", "figures");
-    assertThat(run("status-update --help").out).contains("--customer").doesNotContain("--outside");
-  }
-
-  @Test
-  void aFlagAndItsFormerNameAreNotTakenTogether() {
-    CommandRun both = run("status-update 142 back --customer --outside");
-    assertThat(both.code).isEqualTo(2);
-    assertThat(both.err).contains("give only --customer");
-    assertThat(starter.requests).isEmpty();
+            IncidentCommandNames.ofUsers().stream().map(IncidentCommandNames::typed).toList());
   }
 
   @Test
@@ -180,8 +161,8 @@ class IncidentCommandsTest {
             "phase 142 done",
             "fact 142 x --at 24:61",
             "field 142 occurred yesterday",
-            "todo 142 x --owner a --due 2026-02-30",
-            "news 142",
+            "action-item 142 x --owner a --due 2026-02-30",
+            "status-update 142",
             "open down")) {
       assertThat(run(line).code).as(line).isEqualTo(2);
     }
@@ -226,7 +207,7 @@ class IncidentCommandsTest {
     Path file = folder.resolve("q4.pdf");
     assertThat(run("metrics --from 2026-10-01 --pdf " + file).code).isZero();
     assertThat(Files.readString(file)).isEqualTo("%PDF-");
-    assertThat(run("figures --from 2026-10-01 --pdf " + folder.resolve("no/q4.pdf")).err)
+    assertThat(run("metrics --from 2026-10-01 --pdf " + folder.resolve("no/q4.pdf")).err)
         .contains("cannot be written");
   }
 }

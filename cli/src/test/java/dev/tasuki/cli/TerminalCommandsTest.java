@@ -39,7 +39,7 @@ final class TerminalCommandsTest {
 
   private static Optional<UserCommand> declared(String words) {
     return IncidentCommandNames.ofUsers().stream()
-        .filter(name -> words.equals("incident " + IncidentCommandNames.current(name)))
+        .filter(name -> words.equals("incident " + IncidentCommandNames.typed(name)))
         .findFirst()
         .map(UserCommand::ofIncident)
         .or(() -> UserCommand.named(words));

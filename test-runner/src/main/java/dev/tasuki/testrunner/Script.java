@@ -1,6 +1,5 @@
 package dev.tasuki.testrunner;
 
-import dev.tasuki.runbook.testing.HealthAnswers;
 import dev.tasuki.runbook.testing.Reply;
 import dev.tasuki.runbook.testing.RunbookTestCase;
 import java.util.ArrayList;
@@ -52,11 +51,7 @@ final class Script {
       return Optional.empty();
     }
     int tried = tries.merge(together.contains(action) ? action : path, 1, Integer::sum);
-    Reply reply = replies.get(Math.min(tried, replies.size()) - 1);
-    return Optional.of(
-        action.equals(HealthAnswers.ACTION) && reply instanceof Reply.Says says
-            ? new Reply.Says(HealthAnswers.narrowed(says.output()))
-            : reply);
+    return Optional.of(replies.get(Math.min(tried, replies.size()) - 1));
   }
 
   /** {@code each.0/cordon/undo}, {@code cordon/undo}, and then the action. */
@@ -65,9 +60,6 @@ final class Script {
     paths.forEach(path -> keys.addAll(endings(path)));
     keys.sort(Comparator.comparingInt(key -> -key.split("/", -1).length));
     keys.add(action);
-    if (action.equals(HealthAnswers.ACTION)) {
-      keys.add(HealthAnswers.EARLIER_ACTION);
-    }
     return keys;
   }
 

@@ -59,36 +59,6 @@ final class RunbookTestRunnerTest {
     return ResourceText.of(RunbookTestRunnerTest.class, name);
   }
 
-  @Test
-  void theWaitForHealthTakesTheAnswersThatEarlierReleasesAskedFor() {
-    String runbook =
-        """
-        runbook: api-await
-        title: Wait for the API
-        category: node
-        owner: "@sre"
-        target: cluster
-        steps:
-          - { id: api, run: workload-healthy, with: { namespace: shop, workload: Deployment/api, steady: 5s } }
-        """;
-    String test =
-        """
-        test: api-await
-        given: { target: { name: prod-a } }
-        cases:
-          - name: by the action
-            answers: { kubernetes.workload: { done: true, available: 2, rolls: true } }
-            expect: { outcome: done }
-          - name: by the step
-            answers: { ready: { done: true, available: 2, lastRestart: now-1h } }
-            expect: { outcome: done }
-        """;
-
-    assertThat(play(runbook, test))
-        .hasSize(2)
-        .allSatisfy(result -> assertThat(result.findings()).isEmpty());
-  }
-
   @ParameterizedTest
   @CsvSource({
     "first a b c d last, true",

@@ -4,7 +4,7 @@ given:
   answers:
     found: { DBInstances: [{ DBInstanceIdentifier: orders-1, EngineVersion: 16.10, Endpoint: { Address: q } }] }
     kept: { Attributes: { MessageRetentionPeriod: "86400" } }
-  people: [{ at: queue, by: hanako, approve: true }]
+  responders: [{ at: queue, by: hanako, approve: true }]
 cases:
   - name: answers and expected inputs may be spelled as AWS does
     expect:

@@ -1,12 +1,12 @@
 test: shared-blocks
 given:
   target: { name: prod-a }
-  answers: { health: {}, alerts: {}, freeze: {}, trail: {}, sets: {}, nodes-mostly-ready/nodes: {}, no-production-fire/critical: {} }
+  answers: { health: {}, alerts: {}, freeze: {}, trail: {}, nodes-mostly-ready/nodes: {}, no-production-fire/critical: {} }
   responders: [{ at: tell, by: hanako, approve: true }]
 cases:
   - name: nothing has happened
-    expect: { outcome: done, ran: [tell/say, tell/page], outputs: { around: [], latest: ["-", "-"], rollouts: [] } }
-  - name: the newest change comes first, without reads and old revisions
+    expect: { outcome: done, ran: [tell/say, tell/page], outputs: { around: [], latest: "-" } }
+  - name: the newest change comes first, without reads
     answers:
       health: { events: [{ eventTypeCode: ISSUE }] }
       alerts: { names: [Ours] }
@@ -14,19 +14,13 @@ cases:
         events:
           - { eventName: Describe, readOnly: "true" }
           - { eventName: Revoke, username: jiro, eventTime: "2026-01-05T08:00:00Z" }
-      sets:
-        items:
-          - { owner: a, revision: 2, created: "2026-01-05T08:10:00Z" }
-          - { owner: a, revision: 3, created: "2026-01-05T08:20:00Z" }
-          - { owner: a, revision: 1, created: now-1d }
     expect:
       outputs:
         around: [ISSUE, Ours]
-        latest: [2026-01-05T08:00:00Z Revoke (jiro), "2026-01-05T08:20:00Z a #3"]
-        rollouts: ["2026-01-05T08:20:00Z a #3", "2026-01-05T08:10:00Z a #2"]
+        latest: 2026-01-05T08:00:00Z Revoke (jiro)
   - name: what is denied stops nothing, and is not taken for no change
-    answers: { health: { error: denied }, trail: { error: denied }, sets: { error: denied }, say: { error: denied } }
-    expect: { outcome: done, ran: [tell/page], outputs: { around: [], latest: ["?", "?"], rollouts: [] } }
+    answers: { health: { error: denied }, trail: { error: denied }, say: { error: denied } }
+    expect: { outcome: done, ran: [tell/page], outputs: { around: [], latest: "?" } }
   - name: a drill pages nobody
     drill: true
     expect: { ran: [tell/say] }

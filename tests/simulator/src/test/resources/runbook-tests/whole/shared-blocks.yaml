@@ -6,7 +6,6 @@ target: cluster
 steps:
   - { id: around, run: preflight }
   - { id: aws, run: recent-changes }
-  - { id: deployed, run: recent-rollouts, with: { namespace: shop } }
   - id: tell
     gate: Tell them?
     guards: [nodes-mostly-ready, no-production-fire: { except: [Ours] }]
@@ -14,5 +13,4 @@ steps:
     with: { text: Look., pager: sre }
 outputs:
   around: steps.around.awsIssues + steps.around.alerts
-  latest: "[steps.aws.latest, steps.deployed.latest]"
-  rollouts: steps.deployed.changes
+  latest: steps.aws.latest

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 
 /**
  * On a worker without {@link Protections}, refuses the changes of every run that did not begin on
- * an earlier release. Its starter may be of such a release, or may have other settings.
+ * an earlier release. Its starter may have other settings.
  */
 record NewRuns(TasukiConfiguration configuration, TemporalHistories histories)
     implements Consumer<RunReference> {

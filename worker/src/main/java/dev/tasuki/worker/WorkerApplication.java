@@ -56,7 +56,10 @@ public final class WorkerApplication {
   }
 
   private static int run(
-      String[] arguments, SortedMap<String, String> environment, PrintStream err, TestHandlers more) {
+      String[] arguments,
+      SortedMap<String, String> environment,
+      PrintStream err,
+      TestHandlers more) {
     Optional<Path> file = file(arguments, environment);
     if (file.isEmpty()) {
       err.println(

@@ -145,6 +145,7 @@ final class SignedStarts {
     StartRecord start = proven.getIfPresent(run);
     if (start == null) {
       start = descentIfCut(run).map(it -> prove(run, it)).orElseGet(() -> prove(run, 0));
+      checkFormat(start);
       proven.put(run, start);
     }
     return start;
@@ -252,6 +253,13 @@ final class SignedStarts {
     same("start.part.runbook", input.runbook().definition().id(), run.type());
     same("start.queue", taskQueue, run.taskQueue());
     return new Origin(start, input.runbook());
+  }
+
+  private static void checkFormat(StartRecord start) {
+    int format = start.format().orElse(StartRecord.FORMAT);
+    if (format > StartRecord.FORMAT) {
+      throw unproven(Text.of("start.newer-format", format, StartRecord.FORMAT));
+    }
   }
 
   private static void checkStartTime(Instant at, StartRecord start) {

@@ -90,8 +90,9 @@ final class AnswersTest {
   @Test
   void aMarkThatTheTargetItselfWroteIsReal() {
     assertThat(
-            Answers.recorded(
-                    () -> new ActionHandler.Outcome<>(Map.of("text", Masks.over("*** [secret] ***")), false))
+            Answers.recorded(() ->
+                    new ActionHandler.Outcome<>(
+                        Map.of("text", Masks.over("*** [secret] ***")), false))
                 .altered())
         .isEmpty();
   }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.activities.dispatch.Calls;
 import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.declared.ActionOrigin;
 import dev.tasuki.catalogue.declared.ContractFile;

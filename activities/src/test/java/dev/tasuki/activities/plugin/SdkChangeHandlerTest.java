@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.activities.dispatch.Calls;
 import dev.tasuki.activities.dispatch.RecordingAttempt;
 import dev.tasuki.activities.plugin.ChangeUnderTest.Output;
-import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;
@@ -64,7 +64,8 @@ final class SdkChangeHandlerTest {
 
   @Test
   void aChangeIsAppliedOnlyWithTheApprovedFacts() {
-    assertThat(change.act(attempt)).isEqualTo(new ActionHandler.Outcome<>(Map.of("previous", "off"), true));
+    assertThat(change.act(attempt))
+        .isEqualTo(new ActionHandler.Outcome<>(Map.of("previous", "off"), true));
 
     assertThat(change.fails(RunbookError.APPROVAL_STALE, new RecordingAttempt(APPROVED)))
         .contains("state");

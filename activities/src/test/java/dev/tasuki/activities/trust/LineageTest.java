@@ -6,14 +6,18 @@ import static dev.tasuki.activities.trust.Verdicts.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.Descent;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -44,6 +48,34 @@ class LineageTest {
   @Test
   void aCallOfARunThatTheStarterStartedIsBelieved() {
     allowed(new Forgery().begun());
+  }
+
+  @Test
+  void aCallOfARunThatANewerReleaseStartedIsRefused() {
+    allowed(startedInFormat(StartRecord.FORMAT).begun());
+    refused(startedInFormat(StartRecord.FORMAT + 1).begun(), "a newer release has started it");
+  }
+
+  @Test
+  void aWorkerThatDoesNotKnowTheFormatOfAStartRefusesItsSignature() {
+    Forgery run = startedInFormat(StartRecord.FORMAT);
+    ObjectNode read = Json.mapper().valueToTree(run.signed);
+    read.withObject("/body").remove("format");
+    run.signed = Json.mapper().convertValue(read, new TypeReference<Signed<StartRecord>>() {});
+
+    assertThatThrownBy(
+            () -> run.begun().trust(Forgery.NOW).checkRun(run.call(Optional.empty()), run.caller()))
+        .isInstanceOfSatisfying(
+            RunbookException.class,
+            refusal -> assertThat(refusal.error()).isEqualTo(RunbookError.SIGNATURE_REFUSED));
+  }
+
+  private static Forgery startedInFormat(int format) {
+    Forgery run = new Forgery();
+    ObjectNode start = Json.mapper().valueToTree(run.start);
+    run.start = Json.convert(start.put("format", format), StartRecord.class);
+    run.signed = Forgery.KEYS.signer().sign(run.start);
+    return run;
   }
 
   @Test

@@ -15,10 +15,10 @@ final class ClusterOption {
               + " containers, which need root on Linux.")
   String kubernetes = "fake";
 
-  /** The arguments for the sandbox. "stand-in" is the former name of "fake". */
+  /** The arguments for the sandbox. */
   List<String> arguments(TerminalCommand command) {
     return switch (kubernetes) {
-      case "fake", "stand-in" -> List.of();
+      case "fake" -> List.of();
       case "real" -> List.of("--real");
       case "containers" -> List.of("--containers");
       default -> throw command.wrongUsage("cli.cluster.unknown", kubernetes);

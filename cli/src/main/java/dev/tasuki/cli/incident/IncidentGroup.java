@@ -1,18 +1,11 @@
 package dev.tasuki.cli.incident;
 
 import dev.tasuki.cli.CommandGroup;
-import dev.tasuki.incidents.model.IncidentCommandNames;
-import java.util.Map;
-import java.util.Stack;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IParameterPreprocessor;
-import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.CommandSpec;
 
 @Command(
     name = "incident",
     description = "Opens, shows and manages incidents, and writes their reports.",
-    preprocessor = IncidentGroup.FormerNames.class,
     subcommands = {
       IncidentOpenCommand.class,
       IncidentReadings.Listing.class,
@@ -44,16 +37,4 @@ import picocli.CommandLine.Model.CommandSpec;
       IncidentRecording.Sign.class,
       IncidentReadings.Metrics.class
     })
-public final class IncidentGroup extends CommandGroup {
-  /** Accepts the former names of subcommands. Help would list picocli's own aliases. */
-  static final class FormerNames implements IParameterPreprocessor {
-    @Override
-    public boolean preprocess(
-        Stack<String> arguments, CommandSpec command, ArgSpec unused, Map<String, Object> info) {
-      if (!arguments.isEmpty()) {
-        arguments.push(IncidentCommandNames.current(arguments.pop()));
-      }
-      return false;
-    }
-  }
-}
+public final class IncidentGroup extends CommandGroup {}

@@ -38,15 +38,9 @@ final class IncidentLeading {
         description = "Records an update for customers, partners or the press.")
     boolean customer;
 
-    @Option(names = "--outside", hidden = true, description = "The former name of --customer.")
-    boolean outside;
-
     @Override
     public ExitCode execute() {
-      if (customer && outside) {
-        throw wrongUsage("cli.incident.customer-twice");
-      }
-      return send(new IncidentCommand.StatusUpdate(joined(words), customer || outside));
+      return send(new IncidentCommand.StatusUpdate(joined(words), customer));
     }
   }
 

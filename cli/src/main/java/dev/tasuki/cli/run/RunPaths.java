@@ -3,7 +3,7 @@ package dev.tasuki.cli.run;
 import dev.tasuki.cli.Api;
 import dev.tasuki.runs.view.loop.ItemSelection;
 
-/** The API's paths for the page of a run. A starter of an earlier release ignores their queries. */
+/** The API's paths for the page of a run. */
 public final class RunPaths {
   private RunPaths() {}
 

@@ -71,8 +71,7 @@ public final class InstallationKeys {
       Instant later = now.plus(Protections.INTRODUCTION).truncatedTo(ChronoUnit.HOURS);
       put(REQUIRED_FROM, (isNew ? Instant.EPOCH : later).toString());
     }
-    // The release that runs until the upgrade, or after a roll back, encrypts only with this.
-    if (!history.path("encrypt").asBoolean()) {
+    if (!history.path("encrypt").asBoolean(true)) {
       put(List.of("keys", HISTORY, "encrypt"), true);
     }
     if (settings.at("/journal/verifying").isEmpty()) {

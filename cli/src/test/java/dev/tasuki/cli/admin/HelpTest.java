@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 final class HelpTest {
@@ -50,17 +49,6 @@ final class HelpTest {
     List<Class<?>> grouped =
         HelpSection.allCommands().stream().flatMap(HelpTest::withSubcommands).toList();
     assertThat(grouped).containsExactlyInAnyOrderElementsOf(written);
-  }
-
-  @Test
-  void theFakeClusterKeepsItsFormerNameWhichHelpDoesNotList() {
-    for (String name : List.of("fake", "stand-in")) {
-      ClusterOption option = CommandLine.populateCommand(new ClusterOption(), "--kubernetes", name);
-      assertThat(option.arguments(new DemoCommand())).isEmpty();
-    }
-    assertThat(CommandRun.of(Map.of(), "demo", "--help").out)
-        .contains("fake|real")
-        .doesNotContain("stand-in");
   }
 
   private static Stream<Class<?>> withSubcommands(Class<?> command) {

@@ -212,7 +212,6 @@ final class InitCommandTest {
         .contains("without an approval", "(git.commit)", "Opens a pull request")
         .doesNotContain("git.merge");
     assertThat(written().policy().may().getLast().targets()).containsExactly("lab");
-    assertThat(written().policy().may().getLast().targetsInferred()).isFalse();
     assertThat(CommandRun.of(environment, "allow", "release-rollback").err).contains("\"shipped\"");
   }
 
@@ -298,14 +297,9 @@ final class InitCommandTest {
         .contains("\"user: a\", which no file");
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aMovedInstallationFindsItsSecrets(boolean withTheAbsolutePathsOfAnEarlierRelease)
-      throws IOException {
+  @Test
+  void aMovedInstallationFindsItsSecrets() throws IOException {
     var _ = CommandRun.of(environment, "init", "--yes");
-    if (withTheAbsolutePathsOfAnEarlierRelease) {
-      Files.writeString(file(), withSecretsIn(file().resolveSibling("secrets")));
-    }
 
     Path moved = Files.move(file().resolveSibling(""), home.resolve("moved"));
 
@@ -313,20 +307,7 @@ final class InitCommandTest {
     assertThat(loaded.configuration().orElseThrow().keys().toString())
         .contains("file:" + moved.resolve("secrets/starter.key"))
         .doesNotContain("our tasuki");
-    assertThat(loaded.problems()).hasSize(withTheAbsolutePathsOfAnEarlierRelease ? 4 : 0);
-  }
-
-  @Test
-  void aSecretThatWasDeletedFromAnotherFolderIsNotReplaced() throws IOException {
-    var _ = CommandRun.of(environment, "init", "--yes");
-    Path other = Files.createDirectory(home.resolve("secrets"));
-    Files.writeString(file(), withSecretsIn(other));
-
-    assertThat(written().keys().toString()).contains("file:" + other.resolve("starter.key"));
-  }
-
-  private String withSecretsIn(Path folder) throws IOException {
-    return Files.readString(file()).replace("file:secrets", "file:" + folder);
+    assertThat(loaded.problems()).isEmpty();
   }
 
   @Test

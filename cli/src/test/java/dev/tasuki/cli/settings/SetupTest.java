@@ -65,7 +65,6 @@ final class SetupTest {
   void aNewInstallationGetsEverythingAndRequiresProofsAtOnce() throws IOException {
     CommandRun run = setUp(BARE);
 
-    assertThat(file()).content().contains("encrypt: true");
     assertThat(requiredFrom()).isEqualTo(Instant.EPOCH);
     assertThat(folder.resolve("data/journal")).isDirectory();
     assertThat(folder.resolve("data/evidence")).isDirectory();
@@ -91,7 +90,7 @@ final class SetupTest {
 
     assertThat(setUp(earlier).out).doesNotContain("Proofs are required from");
 
-    assertThat(file()).content().startsWith(earlier).contains("encrypt: true");
+    assertThat(file()).content().startsWith(earlier);
     assertThat(folder.resolve("store/journal")).isDirectory();
     assertThat(folder.resolve("secrets/history.key")).doesNotExist();
   }

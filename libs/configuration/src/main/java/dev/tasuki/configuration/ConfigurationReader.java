@@ -17,9 +17,9 @@ import dev.tasuki.configuration.keys.KeysReader;
 import dev.tasuki.configuration.outbound.OutboundReader;
 import dev.tasuki.configuration.outbound.OutboundSettings;
 import dev.tasuki.configuration.plugin.OwnActions;
+import dev.tasuki.configuration.policy.AllowRulesWithoutTargets;
 import dev.tasuki.configuration.policy.ApiReader;
 import dev.tasuki.configuration.policy.ChannelsReader;
-import dev.tasuki.configuration.policy.EarlierAllowRules;
 import dev.tasuki.configuration.policy.FreezesReader;
 import dev.tasuki.configuration.policy.MembersReader;
 import dev.tasuki.configuration.policy.OnCallScheduleReader;
@@ -244,6 +244,7 @@ public final class ConfigurationReader {
         in.optional(
             "journal",
             at -> JournalSettingsReader.journal(at, keys, evidence.folder(), outbound.settings()));
+    AllowRulesWithoutTargets untargeted = new AllowRulesWithoutTargets(clusters, accounts);
     TasukiConfiguration read =
         new TasukiConfiguration(
             temporal,
@@ -255,8 +256,7 @@ public final class ConfigurationReader {
             new LiveSettings(
                 new LiveSettings.Sections(
                     people,
-                    in.optional("policy", section -> PolicyReader.policy(section, own))
-                        .map(new EarlierAllowRules(clusters, accounts)::narrowed)
+                    in.optional("policy", section -> PolicyReader.policy(section, own, untargeted))
                         .orElse(PolicyReader.SHIPPED),
                     in.section("api", ApiReader::api),
                     IncidentsReader.incidents(in, people, targets.forDrills()),

@@ -109,10 +109,6 @@ final class RunbookTestSchema {
         list("What approvers and responders do, in order.", ref("person")),
         "more-responders",
         list("The same, after what is given for all cases.", ref("person")),
-        "people",
-        formerNameOf("responders"),
-        "more-people",
-        formerNameOf("more-responders"),
         "alert",
         object(
             "An alert that the triggers are asked about; nothing is run.",
@@ -169,8 +165,6 @@ final class RunbookTestSchema {
             steps("Reads, in order."),
             "failed-rollbacks",
             steps("Changes whose undo failed; [] if left out."),
-            "debts",
-            formerNameOf("failed-rollbacks"),
             "outputs",
             schema("description", "Name to value.", "type", TREE),
             "states",
@@ -191,12 +185,6 @@ final class RunbookTestSchema {
                 "What the alert starts: { target, start, params }, or false.",
                 "type",
                 List.of(TREE, "boolean"))));
-  }
-
-  /** A list that editors accept, and do not suggest. */
-  private static Map<String, Object> formerNameOf(String key) {
-    return schema(
-        "description", "The former name of " + key + ".", "type", "array", "doNotSuggest", true);
   }
 
   private static Map<String, Object> steps(String description) {

@@ -34,7 +34,6 @@ final class ExpectationsParser {
         .filter(RunState::outcome)
         .forEach(state -> outcomes.put(state.word(), state));
     Predicate<StepPath> undoing = path -> path.role() == StepPath.Role.UNDO;
-    String failedRollbacks = reader.renamed("failed-rollbacks", "debts");
     Expectations expect =
         new Expectations(
             wanted("outcome", reader.word("outcome", outcomes)),
@@ -51,7 +50,7 @@ final class ExpectationsParser {
             wanted("message", reader.text("message")),
             paths("asked", Text.of("test.step.gate"), context::asks),
             paths("reads", Text.of("test.step.read"), undoing.negate().and(StepPath::reads)),
-            paths(failedRollbacks, Text.of("test.step.undo"), context::undone)
+            paths("failed-rollbacks", Text.of("test.step.undo"), context::undone)
                 .orElseGet(() -> new Wanted<>(List.of(), reader.place())),
             outputs(),
             states(),

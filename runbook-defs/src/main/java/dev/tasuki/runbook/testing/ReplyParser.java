@@ -106,9 +106,6 @@ final class ReplyParser {
     if (types.isEmpty() && context.runbook.actions().containsKey(key)) {
       types.add(context.runbook.facts(key));
     }
-    if (types.isEmpty() && key.equals(HealthAnswers.EARLIER_ACTION)) {
-      return types(HealthAnswers.ACTION);
-    }
     return types.stream().distinct().toList();
   }
 
@@ -271,9 +268,6 @@ final class ReplyParser {
             .map(type -> {
               YamlNode written = AwsSpelling.inAnswer(node, type.output(), context.problems);
               Object given = TypedJson.of(written, type.output());
-              if (type.name().equals(HealthAnswers.ACTION) && given instanceof Map<?, ?> all) {
-                given = HealthAnswers.narrowed(all);
-              }
               return new Read(
                   written,
                   given,

@@ -38,7 +38,6 @@ final class SettingParser {
     reader.entries("params").stream()
         .filter(entry -> !(entry.value() instanceof Nothing))
         .forEach(entry -> parameters.put(entry.name(), entry.value()));
-    String responders = reader.renamed("responders", "people");
     return new Setting(
         reader.word("mode", modes),
         reader.mapping("target").map(this::target),
@@ -49,8 +48,8 @@ final class SettingParser {
         reader.bool("drill"),
         parameters,
         replies.answers(reader.entries("answers")),
-        reader.find(responders).map(_ -> people.people(reader.list(responders))),
-        people.people(reader.list(reader.renamed("more-responders", "more-people"))),
+        reader.find("responders").map(_ -> people.people(reader.list("responders"))),
+        people.people(reader.list("more-responders")),
         reader.mapping("alert").map(RunbookTestAlert::read));
   }
 

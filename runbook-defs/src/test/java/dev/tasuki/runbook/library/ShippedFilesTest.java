@@ -89,23 +89,18 @@ final class ShippedFilesTest {
   }
 
   @Test
-  void exactlyTheBlocksThatNothingUsesAreDeprecated() throws IOException {
+  void everyBlockIsUsedByARunbook() {
     Set<String> used = new HashSet<>();
     Library.load(List.of(), StandardCatalogue.get())
         .runbooks()
         .values()
         .forEach(runbook -> runbook.uses().forEach(use -> used.add(use.id())));
-    String notes = Files.readString(Path.of("../docs/operate/upgrading.md"));
-    for (SourceText file : definitions()) {
-      if (file.content().startsWith("block: ")) {
-        String id = file.content().lines().findFirst().orElseThrow().substring("block: ".length());
-        boolean deprecated = file.content().contains("# Deprecated:");
-        assertThat(deprecated).as("whether %s is deprecated", id).isEqualTo(!used.contains(id));
-        if (deprecated) {
-          assertThat(notes).contains("`" + id + "`");
-        }
-      }
-    }
+
+    assertThat(definitions())
+        .map(file -> file.content().lines().findFirst().orElseThrow())
+        .filteredOn(head -> head.startsWith("block: "))
+        .isNotEmpty()
+        .allMatch(head -> used.contains(head.substring("block: ".length())));
   }
 
   private static List<SourceText> definitions() {

@@ -227,39 +227,6 @@ final class RunbookTestParserTest {
     assertThat(own.expect().failedRollbacks().value()).isEmpty();
   }
 
-  @Test
-  void theFormerNamesOfKeysStillWorkBesideTheNewOnes() {
-    Problems problems = new Problems();
-    List<RunbookTestCase> cases =
-        RunbookTestParser.parse(
-                new SourceText(
-                    "t.yaml",
-                    """
-                    test: node-replace
-                    given:
-                      params: { node: n1 }
-                      people: [ { at: replace, by: hanako, approve: true } ]
-                    cases:
-                      - name: former
-                        more-people: [ { at: replace, by: taro, approve: true } ]
-                        expect: { debts: [cordon] }
-                      - name: new
-                        more-responders: [ { at: replace, by: taro, approve: true } ]
-                        expect: { failed-rollbacks: [cordon] }
-                    """),
-                RUNBOOKS,
-                problems)
-            .map(RunbookTest::cases)
-            .orElse(List.of());
-    assertThat(problems.sorted()).isEmpty();
-    assertThat(cases)
-        .hasSize(2)
-        .allSatisfy(one -> {
-          assertThat(one.people()).hasSize(2);
-          assertThat(one.expect().failedRollbacks().value()).containsExactly("cordon");
-        });
-  }
-
   /** A mutation of a good file gives problems or a test, never an exception. */
   @Test
   void rubbishGivesProblemsAndNeverAnException() {

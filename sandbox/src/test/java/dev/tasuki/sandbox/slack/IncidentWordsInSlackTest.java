@@ -48,36 +48,21 @@ class IncidentWordsInSlackTest {
 
   @Test
   void aTextIsKeptAsItWasTypedAndANumberIsAnIdOnlyOutsideTheChannel() throws Exception {
-    assertThat(typed(alice, "incident news 5 of 9 fail: rate=5% \"<b> --all　（調査中）"))
+    assertThat(typed(alice, "incident status-update 5 of 9 fail: rate=5% \"<b> --all　（調査中）"))
         .isEqualTo(
             new IncidentCommand.StatusUpdate("5 of 9 fail: rate=5% \"<b> --all　（調査中）", false));
     assertThat(typed(alice, "Ｉｎｃｉｄｅｎｔ　severity １ wider"))
         .isEqualTo(new IncidentCommand.SetSeverity(IncidentSeverity.SEV1, "wider"));
     assertThat(typed(outside, "incident severity 142 sev3"))
         .isEqualTo(new IncidentCommand.SetSeverity(IncidentSeverity.SEV3, ""));
-    assertThat(typed(outside, "incident call inc-2026-0142 @Bob"))
+    assertThat(typed(outside, "incident page inc-2026-0142 @Bob"))
         .isEqualTo(new IncidentCommand.Call("bob", ""));
-    assertThat(typed(alice, "incident todo @sre-oncall 2027/01/15 Alert on the disk"))
+    assertThat(typed(alice, "incident action-item @sre-oncall 2027/01/15 Alert on the disk"))
         .isEqualTo(
             new IncidentCommand.ActionItem(
                 "Alert on the disk", "@sre-oncall", Instant.parse("2027-01-15T23:59:00Z"), ""));
     assertThat(typed(alice, "incident field occurred 2026-11-22 03:05+09:00"))
         .isEqualTo(new IncidentCommand.Field("occurred", "2026-11-21T18:05:00Z"));
-  }
-
-  @Test
-  void aCommandIsTypedByItsNameOrByItsFormerName() throws Exception {
-    for (List<String> row :
-        List.of(
-            List.of("status-update", "news", "Half of the checkouts fail"),
-            List.of("customer-update", "outside-news", "Payments may fail"),
-            List.of("page", "call", "bob"),
-            List.of("action-item", "todo", "bob 2027-01-15 Alert on the disk"),
-            List.of("action-item-ticket", "todo-ticket", "1 OPS-7"),
-            List.of("action-item-done", "todo-done", "1"))) {
-      assertThat(typed(alice, "incident " + row.get(0) + " " + row.get(2)))
-          .isEqualTo(typed(alice, "incident " + row.get(1) + " " + row.get(2)));
-    }
   }
 
   @Test
@@ -127,12 +112,12 @@ class IncidentWordsInSlackTest {
 
   @Test
   void rubbishIsRefusedWithWhatToType() throws Exception {
-    refused(outside, "incident news it fails", "put its id after the word");
+    refused(outside, "incident status-update it fails", "put its id after the word");
     refused(outside, "incident show 7", "TSK350");
     refused(alice, "incident sevrity 1", "/runbook incident severity");
     refused(alice, "incident severity 9", "SEV1, SEV2, SEV3, SEV4");
-    refused(alice, "incident todo bob tomorrow Mend it", "is not a time");
-    refused(alice, "incident todo-done 99999999999", "cannot be chosen");
+    refused(alice, "incident action-item bob tomorrow Mend it", "is not a time");
+    refused(alice, "incident action-item-done 99999999999", "cannot be chosen");
     refused(alice, "incident deputy bob and me", "takes no");
   }
 

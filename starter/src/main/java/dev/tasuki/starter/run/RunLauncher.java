@@ -58,7 +58,8 @@ public record RunLauncher(
             start.alert(),
             clock.instant().truncatedTo(ChronoUnit.MILLIS),
             start.runbook().origin(),
-            start.occasion());
+            start.occasion(),
+            Optional.of(StartRecord.FORMAT));
     uploads.handOver(start);
     Signed<StartRecord> signed = signer.sign(record);
     TemporalRuns.Begun started =

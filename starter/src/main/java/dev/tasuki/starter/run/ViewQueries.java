@@ -9,7 +9,6 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.run.RunOperations;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowExecutionDescription;
-import io.temporal.client.WorkflowQueryException;
 import io.temporal.common.converter.DataConverter;
 import io.temporal.payload.context.WorkflowSerializationContext;
 import java.util.Optional;
@@ -33,10 +32,7 @@ record ViewQueries(
     };
   }
 
-  /**
-   * A worker is asked to replay it first: it may be of a newer release, whose histories only it
-   * replays.
-   */
+  /** A worker is asked first, because it may still have the run in its cache. */
   private RunView ofEnded(
       String id, WorkflowExecutionDescription run, Optional<ItemSelection> items) {
     Optional<RunView> kept =
@@ -83,8 +79,6 @@ record ViewQueries(
             client
                 .newUntypedWorkflowStub(id)
                 .query(RunOperations.FOLDED_VIEW, RunView.class, items.get()));
-      } catch (WorkflowQueryException e) {
-        LOG.debug("the worker of {} gives no folded view, and may be of an earlier release", id, e);
       } catch (RuntimeException e) {
         throw TemporalFailures.ofWorker(e, id, unanswered);
       }

@@ -75,8 +75,8 @@ final class DrillIT {
           List.of(
               "acknowledge %s",
               "severity %s sev2 決済に影響",
-              "news %s 調査中です",
-              "news %s 復旧しました --outside",
+              "status-update %s 調査中です",
+              "status-update %s 復旧しました --customer",
               "field %s cause ノードが cordon されていた",
               "phase %s resolved")) {
         assertThat(responder.say(("incident " + line.formatted(incident)).split(" ", -1)))
@@ -273,7 +273,7 @@ final class DrillIT {
             absent.say(
                 "approve", run, "--digest", gate.digest(), "--confirm", "prod", "--reason", "r"))
         .contains("absent in this drill");
-    assertThat(responder.say("incident", "news", incident, "Jiro is away"))
+    assertThat(responder.say("incident", "status-update", incident, "Jiro is away"))
         .doesNotContain("tasuki: ");
   }
 

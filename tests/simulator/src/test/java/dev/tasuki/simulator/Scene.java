@@ -133,7 +133,7 @@ final class Scene {
             now(),
             Optional.empty(),
             occasion);
-    RunTags tags = RunTags.of(false, false, one.runbook().definition(), start, "");
+    RunTags tags = RunTags.of(false, one.runbook().definition(), start, "");
     engine.start(new RunInput(sign(start), one.runbook(), false, Optional.of(tags)));
   }
 

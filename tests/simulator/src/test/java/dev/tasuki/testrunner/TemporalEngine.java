@@ -97,7 +97,7 @@ final class TemporalEngine implements CaseEngine {
             view -> seen(view, around),
             this::breakOff));
     WorkflowStub run = newStub(runbook.definition().id(), id);
-    RunTags tags = RunTags.of(true, false, runbook.definition(), start, "");
+    RunTags tags = RunTags.of(true, runbook.definition(), start, "");
     var _ = run.start(new RunInput(SIGNER.sign(start), runbook, false, Optional.of(tags)));
     updates.execute(this::breakOffWhenSilent);
     try {

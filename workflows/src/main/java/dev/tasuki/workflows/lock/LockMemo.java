@@ -16,8 +16,7 @@ public record LockMemo(Optional<Instant> since, int waiting) {
 
   /**
    * The name under which the memo has the id of the run that probably holds the lock. It counts
-   * only if that run confirms it, since it is written only at the start and with the status: any
-   * further event would keep an earlier release from replaying the lock after a rollback.
+   * only if that run confirms it, since it is written only at the start and with the status.
    */
   public static final String LIKELY_HOLDER = "likelyHolder";
 }

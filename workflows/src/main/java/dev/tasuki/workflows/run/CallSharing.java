@@ -200,7 +200,7 @@ public final class CallSharing {
     return outcome;
   }
 
-  /** A worker of an earlier release does not know the activity, and has done nothing. */
+  /** In a history of 0.6.0, an older worker may have refused the activity as unknown. */
   public static Outcome failed(Shared shared, CallFailure failure) {
     if (failure.code() == RunbookError.ACTION_UNKNOWN && !failure.lost()) {
       return new Outcome(List.of(), List.of(), shared.members);

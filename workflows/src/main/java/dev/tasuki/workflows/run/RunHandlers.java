@@ -239,7 +239,7 @@ public final class RunHandlers implements RunOperations {
     if (whole.loops().isEmpty() || TasukiData.fitsWhole(whole)) {
       return whole;
     }
-    // Clients of earlier releases do not know that a view can be folded.
+    // The caller has asked for every item, so the view says that some are left out.
     RunView folded = foldedView(ItemSelection.SAMPLES).orElseThrow();
     return folded.withNotes(
         Stream.concat(

@@ -19,8 +19,8 @@ import java.util.List;
  *
  * @param searchable whether the namespace had {@link RunAttribute#TAGS} at the start. If not, only
  *     the memo has the run's state, since setting an unknown attribute blocks the workflow
- * @param again whether the run sets its initial state although the start already did; a worker of
- *     the first release does so, and may be the one that starts this run
+ * @param again whether the run sets its initial state although the start already did. Only starts
+ *     that releases up to 0.6.0 have stored say so
  * @param fixed the tags that never change
  */
 public record RunTags(boolean searchable, boolean again, List<String> fixed) {
@@ -54,11 +54,7 @@ public record RunTags(boolean searchable, boolean again, List<String> fixed) {
    * @param severity of the alert; empty where there is none
    */
   public static RunTags of(
-      boolean searchable,
-      boolean again,
-      RunbookDefinition runbook,
-      StartRecord start,
-      String severity) {
+      boolean searchable, RunbookDefinition runbook, StartRecord start, String severity) {
     Target target = start.target();
     List<String> tags = new ArrayList<>();
     add(tags, "target", target.name());
@@ -81,12 +77,12 @@ public record RunTags(boolean searchable, boolean again, List<String> fixed) {
     if (runbook.temporary().isEmpty()) {
       tags.add(NOT_TEMPORARY);
     }
-    return new RunTags(searchable, again, tags);
+    return new RunTags(searchable, false, tags);
   }
 
   /** Those of a run that this one starts. */
   RunTags ofChild(RunbookDefinition runbook, StartRecord start) {
-    return of(searchable, again, runbook, start, "");
+    return of(searchable, runbook, start, "");
   }
 
   /** With {@code rules:N}, which only the worker knows, once the run has begun. */

@@ -60,7 +60,7 @@ final class FoundRunsTest extends OnTestServer {
   }
 
   @Test
-  void aRunThatAnOlderWorkerMayBeginSaysItsFirstStateAsThatOneWould() throws Exception {
+  void aStoredStartMayAskTheRunToSayItsFirstStateAgain() throws Exception {
     WorkflowStub run = start(ID, input(Optional.of(new RunTags(true, true, List.of()))));
     await(run, view -> !view.open().approvals().isEmpty());
 
@@ -104,7 +104,7 @@ final class FoundRunsTest extends OnTestServer {
             .with("reason", "")
             .result();
     List<String> tags =
-        RunTags.of(true, false, GATED.definition(), wordy, longest).in(RunState.HANDED_OVER);
+        RunTags.of(true, GATED.definition(), wordy, longest).in(RunState.HANDED_OVER);
 
     assertThat(tags).allMatch(tag -> tag.length() <= 255);
     assertThat(tags).anyMatch(tag -> tag.equals(RunTags.tag("target", longest)));

@@ -30,7 +30,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A worker meets a run that a later release began, as it does after a rollback. */
+/**
+ * A worker meets a run that a later release began, as one does that was not stopped for the
+ * upgrade.
+ */
 final class NewerRulesTest extends OnTestServer {
   private static final String ID = "node-replace:prod-a:7f3ak29q5d";
   private static final String NEWER_QUEUE = "newer";

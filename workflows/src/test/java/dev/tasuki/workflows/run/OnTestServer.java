@@ -156,7 +156,7 @@ public abstract class OnTestServer {
             KEYS.signer().sign(record),
             runbook,
             announce,
-            Optional.of(RunTags.of(true, false, runbook.definition(), record, ""))));
+            Optional.of(RunTags.of(true, runbook.definition(), record, ""))));
   }
 
   /** As a starter does it. */

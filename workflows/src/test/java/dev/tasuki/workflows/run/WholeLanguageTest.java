@@ -158,7 +158,7 @@ final class WholeLanguageTest extends OnTestServer {
                 KEYS.signer().sign(record),
                 runbook,
                 false,
-                Optional.of(RunTags.of(true, false, runbook.definition(), record, ""))));
+                Optional.of(RunTags.of(true, runbook.definition(), record, ""))));
     run.signal(RunOperations.ALERT_RESOLVED, Instant.parse("2026-11-22T09:30:00Z"));
     await(id, v -> v.progress().wrong().contains("is resolved since 2026-11-22T09:30:00Z"));
     temporal.sleep(Duration.ofDays(7));

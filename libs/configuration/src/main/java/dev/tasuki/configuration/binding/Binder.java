@@ -177,10 +177,6 @@ public final class Binder {
     return yaml.texts(key).stream().map(Scalar::text).toList();
   }
 
-  public String renamed(String key, String former) {
-    return yaml.renamed(key, former);
-  }
-
   public boolean has(String key) {
     return yaml.find(key).isPresent();
   }

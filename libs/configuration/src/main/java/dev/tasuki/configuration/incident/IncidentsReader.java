@@ -104,15 +104,14 @@ public final class IncidentsReader {
   }
 
   private static SeverityRule row(Binder in, IncidentSeverity severity, SeverityRule shipped) {
-    String page = in.renamed("page", "call");
-    in.refuseEmpty(page, Text.of("paging.nobody"), Text.of("write.at-least-one", "[\"@owner\"]"));
+    in.refuseEmpty("page", Text.of("paging.nobody"), Text.of("write.at-least-one", "[\"@owner\"]"));
     in.refuseEmpty("by", Text.of("paging.no-method"), Text.of("write.at-least-one", "[slack]"));
     Optional<Duration> raiseAfter = orNever(in, "raise-after", shipped.raiseAfter());
     if (severity == IncidentSeverity.SEV1 && raiseAfter.isPresent()) {
       in.refuse("raise-after", Text.of("severity.none-higher"), Text.of("hint.remove-it"));
     }
     return new SeverityRule(
-        in.has(page) ? in.values(page, CALLED) : shipped.call(),
+        in.has("page") ? in.values("page", CALLED) : shipped.call(),
         in.has("then") ? in.values("then", CALLED) : shipped.then(),
         in.has("by")
             ? in.values("by", WAY).stream()
@@ -121,11 +120,8 @@ public final class IncidentsReader {
                 .toList()
             : shipped.by(),
         orNever(in, "answer-within", shipped.answerWithin()),
-        orNever(in, in.renamed("status-update-every", "news-every"), shipped.newsEvery()),
-        orNever(
-            in,
-            in.renamed("customer-update-every", "outside-news-every"),
-            shipped.outsideNewsEvery()),
+        orNever(in, "status-update-every", shipped.newsEvery()),
+        orNever(in, "customer-update-every", shipped.outsideNewsEvery()),
         raiseAfter,
         in.value("review", REVIEW)
             .map(kind -> ReviewKind.valueOf(upper(kind)))

@@ -11,15 +11,13 @@ import java.util.List;
  * @param environments empty for any
  * @param who groups with {@code @}, members, and integrations as {@code alert:NAME}
  * @param targets names of clusters and accounts; empty for any
- * @param targetsInferred whether the targets come from {@link EarlierAllowRules} and not the file
  */
 public record Allowance(
     List<String> verbs,
     List<String> runbooks,
     List<String> environments,
     List<String> who,
-    List<String> targets,
-    boolean targetsInferred) {
+    List<String> targets) {
   public Allowance {
     verbs = List.copyOf(verbs);
     runbooks = List.copyOf(runbooks);
@@ -31,7 +29,7 @@ public record Allowance(
   /** A rule for all targets of its environments. */
   public Allowance(
       List<String> verbs, List<String> runbooks, List<String> environments, List<String> who) {
-    this(verbs, runbooks, environments, who, List.of(), false);
+    this(verbs, runbooks, environments, who, List.of());
   }
 
   /**

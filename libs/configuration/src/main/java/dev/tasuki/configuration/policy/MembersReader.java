@@ -52,7 +52,7 @@ public final class MembersReader {
     SortedMap<String, Group> groups = in.entries("groups", reader::group);
     SortedMap<String, OnCallSchedule> schedules = new TreeMap<>();
     in.named(
-            in.renamed("on-call", "duty"),
+            "on-call",
             Text.of("noun.on-call-schedule"),
             name -> Text.of("subject.on-call-schedule", name),
             (name, schedule) -> OnCallScheduleReader.schedule(name, schedule, zone))

@@ -49,8 +49,9 @@ public final class PolicyReader {
         List.of(risks), List.of(), List.of(CrossReferences.OWNER), number, HOUR, HOUR, false);
   }
 
-  public static Policy policy(Binder in, OwnActions own) {
+  public static Policy policy(Binder in, OwnActions own, AllowRulesWithoutTargets untargeted) {
     List<Allowance> may = in.list("may", Text.of("subject.rule.may"), PolicyReader::allowance);
+    untargeted.refuse(may, in);
     Optional<BreakGlass> breakGlass =
         in.optional("break-glass", PolicyReader::breakGlass).flatMap(whole -> whole);
     Optional<ContainFirst> contain =
@@ -133,8 +134,7 @@ public final class PolicyReader {
         scope(in, "runbooks", in.texts("runbooks")),
         scope(in, "environments", in.texts("environments")),
         in.requiredValues("who", (who, _) -> kindOf(who.text()).read(who, in)),
-        scope(in, "targets", in.values("targets", ValueForms.declared(Kind.TARGET))),
-        false);
+        scope(in, "targets", in.values("targets", ValueForms.declared(Kind.TARGET))));
   }
 
   private static ValueForm<String> kindOf(String who) {

@@ -43,7 +43,7 @@ class IncidentSettingsTest {
   private static final String ROTA =
       PEOPLE
           + """
-            duty:
+            on-call:
               incident:
                 leader: aiko
                 terms:
@@ -135,7 +135,7 @@ class IncidentSettingsTest {
             told(
                 PEOPLE
                     + """
-                      duty:
+                      on-call:
                         incident:
                           leader: aiko
                           days: [mon, tue]
@@ -155,7 +155,7 @@ class IncidentSettingsTest {
             told(
                 PEOPLE
                     + """
-                      duty:
+                      on-call:
                         incident:
                           leader: aiko
                           terms:
@@ -192,7 +192,8 @@ class IncidentSettingsTest {
   @Test
   void aRowChangesOnlyWhatItSays() throws IOException {
     IncidentRules rules =
-        good(PEOPLE + "severities: { sev2: { by: [phone], news-every: 10m, raise-after: never } }")
+        good(PEOPLE
+                + "severities: { sev2: { by: [phone], status-update-every: 10m, raise-after: never } }")
             .incidents()
             .rules();
     SeverityRule row = rules.of(IncidentSeverity.SEV2);
@@ -266,37 +267,30 @@ class IncidentSettingsTest {
   }
 
   @Test
-  void formerKeysMeanTheSameAsThePresentOnes() throws IOException {
-    String file =
-        """
-        people:
-          members: { aiko: , ben: }
-          %s: { incident: { leader: aiko, days: [mon], terms: [{ who: ben, days: [mon], from: 2026-10-01 }] } }
-        severities: { sev3: { %s: [ben], %s: 7m, %s: 9m } }
-        """;
-    TasukiConfiguration present =
-        good(file.formatted("on-call", "page", "status-update-every", "customer-update-every"));
-    TasukiConfiguration former =
-        good(file.formatted("duty", "call", "news-every", "outside-news-every"));
-    SeverityRule row = present.incidents().rules().of(IncidentSeverity.SEV3);
+  void aSeveritySaysWhoIsPagedAndHowOftenUpdatesAreDue() throws IOException {
+    SeverityRule row =
+        good("""
+        people: { members: { aiko: , ben: } }
+        severities: { sev3: { page: [ben], status-update-every: 7m, customer-update-every: 9m } }
+        """)
+            .incidents()
+            .rules()
+            .of(IncidentSeverity.SEV3);
     assertThat(row.call()).containsExactly("ben");
     assertThat(row.newsEvery()).contains(Duration.ofMinutes(7));
     assertThat(row.outsideNewsEvery()).contains(Duration.ofMinutes(9));
-    assertThat(former.incidents()).isEqualTo(present.incidents());
-    assertThat(former.people()).isEqualTo(present.people());
   }
 
   @Test
-  void aKeyAndItsFormerNameAreNotTakenTogether() throws IOException {
+  void aKeyThatWasRemovedIsAnErrorLikeAnyUnknownOne() throws IOException {
     assertThat(
             told(
                 """
-                people: { on-call: {}, duty: {} }
-                severities: { sev2: { news-every: 5m, status-update-every: 5m } }
+                people: { duty: {} }
+                severities: { sev2: { call: [], news-every: 5m, outside-news-every: 5m } }
                 """))
-        .containsExactlyInAnyOrder(
-            "both \"on-call\" and its former name \"duty\" are set",
-            "both \"status-update-every\" and its former name \"news-every\" are set");
+        .hasSize(4)
+        .allMatch(problem -> problem.contains("has no key"));
   }
 
   @Test
@@ -305,14 +299,14 @@ class IncidentSettingsTest {
             told(
                 """
                 severities:
-                  sev1: { call: [], by: [fax], raise-after: 1h, news-every: 1s }
+                  sev1: { page: [], by: [fax], raise-after: 1h, status-update-every: 1s }
                 incidents: { reporting: { own: { trigger: x, within: 1d } } }
                 """))
         .containsExactlyInAnyOrder(
             "nobody is paged",
             "\"fax\" is no paging method",
             "no severity is above sev1",
-            "news-every is out of bounds",
+            "status-update-every is out of bounds",
             "the regulatory notification own has no \"recipient\"");
   }
 

@@ -8,16 +8,15 @@ import java.util.TreeMap;
 
 /** The names of incident commands, as they are typed in Slack and on the command line. */
 public final class IncidentCommandNames {
-  /** Former name to present name. Buttons and the API keep the former ones. */
-  private static final Map<String, String> RENAMED =
+  /** The commands that are typed under another name than the API and the buttons have. */
+  private static final Map<String, String> TYPED =
       Map.of(
           "news", "status-update",
           "outside-news", "customer-update",
           "call", "page",
           "todo", "action-item",
           "todo-ticket", "action-item-ticket",
-          "todo-done", "action-item-done",
-          "figures", "metrics");
+          "todo-done", "action-item-done");
 
   /**
    * A run sends it with the result of its search for cleanup items, which no user can stand in for.
@@ -40,8 +39,8 @@ public final class IncidentCommandNames {
     return declared().keySet().stream().filter(name -> !name.equals(ONLY_OF_RUNS)).toList();
   }
 
-  /** The present name of a command; any other word is returned as it is. */
-  public static String current(String name) {
-    return RENAMED.getOrDefault(name, name);
+  /** What users type for the command that has this name in the API or on a button. */
+  public static String typed(String name) {
+    return TYPED.getOrDefault(name, name);
   }
 }

@@ -67,7 +67,6 @@ public final class PolicyCheckup implements Checkup {
         found.add(nobodyExecutes(environment));
       }
     }
-    found.addAll(inferredTargets());
     return found.isEmpty()
         ? List.of(
             Diagnosis.good(
@@ -129,29 +128,6 @@ public final class PolicyCheckup implements Checkup {
                 .noneMatch(
                     rule -> fits(rule.risks(), risk) && fits(rule.environments(), environment)))
         .toList();
-  }
-
-  /** With several clusters in its environment, only a user knows what such a rule should cover. */
-  private List<Diagnosis> inferredTargets() {
-    List<Diagnosis> found = new ArrayList<>();
-    for (Allowance rule : configuration.policy().may()) {
-      long clusters =
-          configuration.clusters().values().stream()
-              .filter(cluster -> rule.environments().contains(cluster.environment()))
-              .count();
-      if (rule.targetsInferred() && clusters > 1) {
-        found.add(
-            Diagnosis.degraded(
-                MAY,
-                Text.of(
-                        "checkup.policy.inferred",
-                        String.join(", ", rule.runbooks()),
-                        String.join(", ", rule.targets()))
-                    .in(language),
-                Text.of("checkup.policy.inferred.fix").in(language)));
-      }
-    }
-    return found;
   }
 
   private boolean executable(String environment) {

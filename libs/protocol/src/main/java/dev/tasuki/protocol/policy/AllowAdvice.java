@@ -2,7 +2,7 @@ package dev.tasuki.protocol.policy;
 
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.policy.EarlierAllowRules;
+import dev.tasuki.configuration.policy.AllowRulesWithoutTargets;
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterSettings;
@@ -21,10 +21,10 @@ public record AllowAdvice(TasukiConfiguration configuration) {
 
   /**
    * The token file that {@code tasuki allow} writes, relative to tasuki.yml. A cluster keeps the
-   * file of an earlier release, since its earlier rules depend on it.
+   * file that release 0.4.0 has written for it.
    */
   public static Path tokenFile(ClusterSettings cluster) {
-    Path earlier = EarlierAllowRules.tokenFile(cluster.name());
+    Path earlier = AllowRulesWithoutTargets.tokenFile(cluster.name());
     return changesWith(cluster, earlier)
         ? earlier
         : Path.of("secrets", cluster.name() + ".change-identity.token");

@@ -7,13 +7,11 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.Verb;
-import dev.tasuki.protocol.doctor.PolicyCheckup;
 import dev.tasuki.runs.signed.Person;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -56,24 +54,25 @@ final class RuleTargetsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "lab.change-identity.token | , targets: [lab] | lab first | false",
-        "lab.change-identity.token | '' | lab lab2 lab3 first both | false",
-        "lab.changes.token | '' | lab first | true",
-        "lab.changes.token | , targets: [lab, lab2] | lab lab2 first both | false"
+        "lab.change-identity.token | , targets: [lab] | lab first",
+        "lab.change-identity.token | '' | lab lab2 lab3 first both",
+        "lab.changes.token | , targets: [lab, lab2] | lab lab2 first both"
       })
-  void aRuleCoversItsTargetsAndOneOfTheEarlierAllowCoversItsCluster(
-      String token, String more, String covered, boolean warns) throws IOException {
-    TasukiConfiguration configuration = configuration(token, more);
-    Allowances rules = Allowances.of(configuration);
+  void aRuleCoversItsTargets(String token, String more, String covered) throws IOException {
+    Allowances rules = Allowances.of(configuration(token, more));
 
     assertThat(
             Stream.of("lab", "lab2", "lab3", "first", "both")
                 .filter(name -> rules.may(AIKO, Verb.EXECUTE, FIX, name, "production")))
         .containsExactly(covered.split(" ", -1));
-    assertThat(
-            new PolicyCheckup(configuration, Locale.ENGLISH)
-                .look().stream().anyMatch(it -> it.text().endsWith("only on lab")))
-        .isEqualTo(warns);
+  }
+
+  @Test
+  void aRuleThatWasWrittenForOneClusterWithoutNamingItIsAnError() throws IOException {
+    Loaded loaded = read("lab.changes.token", "");
+
+    assertThat(loaded.configuration()).isEmpty();
+    assertThat(loaded.text()).contains(FIX, "targets: [lab]");
   }
 
   @Test

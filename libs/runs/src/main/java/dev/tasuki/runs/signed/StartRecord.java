@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  * @param bundle the reviewed bundle that was in force, as {@code COMMIT@DIGEST by SIGNER}; absent
  *     where the runbooks came from folders
  * @param occasion absent for a run that belongs to nothing
+ * @param format the {@link #FORMAT} of the starter that signed it; absent for a child, and up to
+ *     0.6.0. A worker of those releases drops the field, and so refuses the signature
  */
 @SignedAs("StartRecord")
 public record StartRecord(
@@ -33,7 +35,14 @@ public record StartRecord(
     Optional<AlertOrigin> alert,
     Instant at,
     Optional<String> bundle,
-    Optional<Occasion> occasion) {
+    Optional<Occasion> occasion,
+    Optional<Integer> format) {
+  /**
+   * The version of what this release stores. A worker refuses the calls of a run with a higher one,
+   * because it would ignore the checks that it does not know.
+   */
+  public static final int FORMAT = 7;
+
   public StartRecord {
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
   }
@@ -78,6 +87,34 @@ public record StartRecord(
   /** Values of this run, without those that hold only for a quick diagnosis. */
   public SortedMap<String, Object> forExecution(SortedMap<String, Object> values) {
     return occasion.flatMap(Occasion::triage).map(it -> it.forExecution(values)).orElse(values);
+  }
+
+  /** A start that names no format, as that of a child. */
+  public StartRecord(
+      String workflowId,
+      String definitionDigest,
+      SortedMap<String, Object> parameters,
+      Target target,
+      Person requester,
+      Mode mode,
+      String reason,
+      Optional<AlertOrigin> alert,
+      Instant at,
+      Optional<String> bundle,
+      Optional<Occasion> occasion) {
+    this(
+        workflowId,
+        definitionDigest,
+        parameters,
+        target,
+        requester,
+        mode,
+        reason,
+        alert,
+        at,
+        bundle,
+        occasion,
+        Optional.empty());
   }
 
   /** A start where no bundle is in force. */

@@ -64,20 +64,6 @@ public final class MappingReader {
     return mapping.entry(key).map(Entry::value).filter(value -> !(value instanceof Nothing));
   }
 
-  /** The key to read: the former name if the file uses it. Hints offer only the present one. */
-  public String renamed(String key, String former) {
-    if (mapping.entry(former).isEmpty()) {
-      return key;
-    }
-    if (find(key).isPresent()) {
-      Text both = Text.of("key.both-names", key, former);
-      problems.add(
-          Problem.error(RunbookError.KEY_REPEATED, keyPlace(former), both)
-              .withHint(Text.of("key.both-names.hint", key)));
-    }
-    return former;
-  }
-
   /** Where the key stands; the mapping itself if it is left out. */
   public Place keyPlace(String key) {
     return mapping.entry(key).map(entry -> entry.key().place()).orElse(mapping.place());

@@ -91,9 +91,8 @@ public final class SearchableNamespace {
   public static Optional<RunTags> tags(
       NamespaceAttributes found, RunbookDefinition runbook, StartRecord start, String severity) {
     boolean searchable = found.has(RunTags.KEY);
-    boolean former = hasFormer(found);
-    return searchable || !former
-        ? Optional.of(RunTags.of(searchable, former, runbook, start, severity))
+    return searchable || !hasFormer(found)
+        ? Optional.of(RunTags.of(searchable, runbook, start, severity))
         : Optional.empty();
   }
 

@@ -169,7 +169,7 @@ final class IncidentCommands {
   record Form(String word, List<Field> fields, Function<IncidentValues, IncidentCommand> command) {
     /** What users type; {@code word} names the button, and never changes. */
     String name() {
-      return IncidentCommandNames.current(word);
+      return IncidentCommandNames.typed(word);
     }
   }
 

@@ -2,7 +2,6 @@ package dev.tasuki.starter.slack.dialog;
 
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.incidents.model.IncidentCommand;
-import dev.tasuki.incidents.model.IncidentCommandNames;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.text.IncidentText;
 import dev.tasuki.protocol.command.UserCommand;
@@ -70,7 +69,7 @@ record IncidentDialog(
   /** Whether a typed line has all that its command needs, so that no window will follow. */
   static boolean isComplete(String line) {
     List<String> words = List.of(TypedCommand.narrow(line).strip().split("[\\s\\p{Z}]+", -1));
-    String word = IncidentCommandNames.current(words.getFirst().toLowerCase(Locale.ROOT));
+    String word = words.getFirst().toLowerCase(Locale.ROOT);
     // A number may be the incident, and then it fills no field.
     boolean named =
         words.size() > 1
@@ -113,7 +112,7 @@ record IncidentDialog(
 
   private static Form form(String word) {
     return IncidentCommands.ALL.stream()
-        .filter(form -> form.name().equals(IncidentCommandNames.current(word)))
+        .filter(form -> form.name().equals(word))
         .findFirst()
         .orElseThrow(() ->
             Declined.usage(

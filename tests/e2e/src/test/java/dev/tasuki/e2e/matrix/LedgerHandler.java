@@ -9,7 +9,7 @@ import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.e2e.matrix.LedgerAction.Input;
 import dev.tasuki.e2e.matrix.LedgerAction.Output;
-import dev.tasuki.json.Json;
+import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -26,14 +26,14 @@ public final class MatrixWorker {
     String ledger = System.getProperty(LEDGER, "");
     WorkerApplication.serve(
         arguments,
-            Stream.concat(
-                    Stream.of(new ReadOnlyHandler(ledger)),
-                    Arrays.stream(LedgerAction.values())
-                        .flatMap(kind ->
-                            Stream.of(
-                                new LedgerHandler(ledger, kind, false),
-                                new LedgerHandler(ledger, kind, true))))
-                .toList());
+        Stream.concat(
+                Stream.of(new ReadOnlyHandler(ledger)),
+                Arrays.stream(LedgerAction.values())
+                    .flatMap(kind ->
+                        Stream.of(
+                            new LedgerHandler(ledger, kind, false),
+                            new LedgerHandler(ledger, kind, true))))
+            .toList());
   }
 
   /** With the folder at the front of its class path, the JVM would not use its class archive. */

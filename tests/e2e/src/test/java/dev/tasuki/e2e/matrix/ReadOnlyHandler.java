@@ -13,7 +13,8 @@ import java.util.TreeMap;
 
 /** Reads whether an entry is in the ledger; what was accepted may have failed since. */
 @SuppressWarnings("deprecation") // An own action as the releases had them: it must still run.
-final class ReadOnlyHandler implements ReadingHandler<ReadOnlyHandler.Input, ReadOnlyHandler.Output> {
+final class ReadOnlyHandler
+    implements ReadingHandler<ReadOnlyHandler.Input, ReadOnlyHandler.Output> {
   static final String ACTION = "ledger.look";
 
   static final ActionContract<Input, Output> CONTRACT =

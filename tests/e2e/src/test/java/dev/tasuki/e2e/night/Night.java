@@ -183,7 +183,7 @@ final class Night {
 
   private void aRollbackDoesNotHelpAndLeavesAFailedRollback() throws InterruptedException {
     stage.skip(Duration.ofMinutes(4));
-    people.say(HANAKO, "call taro Please look at tonight's release");
+    people.say(HANAKO, "page taro Please look at tonight's release");
     people.click(TARO, people.message("tonight's release"), IncidentButtons.of("acknowledge"));
     stage
         .systems()
@@ -226,11 +226,11 @@ final class Night {
       people.say(TARO, "acknowledge");
     }
     people.incident("the lead has answered", it -> it.calls().isEmpty());
-    people.say(HANAKO, "outside-news Status page: payments may fail; we are working on it");
+    people.say(HANAKO, "customer-update Status page: payments may fail; we are working on it");
     people.say(HANAKO, "phase identified The failing requests all go to pods on " + node);
     people.say(
         HANAKO,
-        "news Most checkouts fail. The release is not the cause; we will move the pods off "
+        "status-update Most checkouts fail. The release is not the cause; we will move the pods off "
             + node);
     stage.skip(Duration.ofMinutes(6));
     assertThat(people.click(TARO, approval, ApprovalReference.APPROVE)).doesNotContain("TSK");
@@ -277,8 +277,8 @@ final class Night {
     stage.skip(Duration.ofMinutes(3));
     alert("resolved");
     people.say(TARO, "phase monitoring The error rate is back to normal");
-    people.say(TARO, "news Checkout works again; we watch it for ten minutes");
-    people.say(TARO, "outside-news Status page: payments work again");
+    people.say(TARO, "status-update Checkout works again; we watch it for ten minutes");
+    people.say(TARO, "customer-update Status page: payments work again");
     stage.skip(Duration.ofMinutes(10));
     people.message("payments work again");
     Barrier post = stage.slack().hold("chat.postMessage", Moment.AFTER_EFFECT);

@@ -53,7 +53,10 @@ record NightClosing(NightStage stage, Responders people, Instant began, String n
     }
     people.say(
         TARO,
-        "todo jiro " + LocalDate.ofInstant(began, ZoneOffset.UTC).plusDays(2) + " Replace " + node);
+        "action-item jiro "
+            + LocalDate.ofInstant(began, ZoneOffset.UTC).plusDays(2)
+            + " Replace "
+            + node);
   }
 
   private void liftTheSilenceByHand() {

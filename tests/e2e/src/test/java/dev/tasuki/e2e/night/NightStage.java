@@ -29,8 +29,8 @@ interface NightStage {
     return """
     shipped: [incident, node-replace]
     severities:
-      sev2: { call: ["@first"], then: ["@second"], by: [%2$s], answer-within: %1$s }
-      sev1: { call: ["@second", "@leads"], by: [%3$s] }
+      sev2: { page: ["@first"], then: ["@second"], by: [%2$s], answer-within: %1$s }
+      sev1: { page: ["@second", "@leads"], by: [%3$s] }
     incidents: { tickets: ops, pager: sre }
     """
         .formatted(answerWithin, sev2, sev1);

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A team upgrades from each release while runs are open: new worker beside the old one, old one
- * stopped, and the starters likewise. {@code .ci/long upgrade}.
+ * A team upgrades from each release while runs are open: it stops the old processes, and then
+ * starts the new ones. {@code .ci/long upgrade}.
  */
 @OnlyInLongSuite
 @Tag(LongSuite.UPGRADE)
@@ -61,11 +61,11 @@ final class UpgradeIT {
       Recovery between = Recovery.ofSomeNode(sandbox);
       String run = between.alert();
       var _ = between.awaitApprovalRequest(run);
-      ChildProcess worker = team.worker("worker");
       between.approve(run);
-      TeamServers.stop(second);
-      ChildProcess plain = team.starter("starter");
       TeamServers.stop(starter);
+      TeamServers.stop(second);
+      ChildProcess worker = team.worker("worker");
+      ChildProcess plain = team.starter("starter");
 
       sandbox.allowEvictions();
       between.assertReplacedOnce(between.awaitEnd(run));

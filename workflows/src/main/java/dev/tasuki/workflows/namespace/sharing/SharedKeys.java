@@ -16,9 +16,6 @@ import java.util.function.Supplier;
  * know the keys that the others use. Fingerprints are made of what is public anyway.
  */
 final class SharedKeys {
-  /** Ends the fingerprint of a history key that encrypts, which was optional up to 0.6.0. */
-  private static final String ENCRYPTS = "x";
-
   private SharedKeys() {}
 
   private record Used(Supplier<Optional<String>> used, Predicate<String> known) implements Sharing {
@@ -58,17 +55,16 @@ final class SharedKeys {
                         .anyMatch(key -> ofPublicKey("", key).equals(other))));
   }
 
-  /** A process without history keys reads only what an earlier release has not encrypted. */
   static Sharing history(Supplier<Optional<HistoryKeys>> keys, InstantSource clock) {
     return new Used(
-        () -> keys.get().map(all -> SharedRules.digest(all.current().name()) + ENCRYPTS),
+        () -> keys.get().map(all -> SharedRules.digest(all.current().name())),
         other ->
             keys.get()
                 .map(all ->
                     all.known().stream()
                         .filter(key -> key.provesAt(clock.instant()))
-                        .anyMatch(key -> other.startsWith(SharedRules.digest(key.name()))))
-                .orElseGet(() -> !other.endsWith(ENCRYPTS)));
+                        .anyMatch(key -> other.equals(SharedRules.digest(key.name()))))
+                .orElse(false));
   }
 
   /** The time may differ until it has come: processes are restarted with it one by one. */

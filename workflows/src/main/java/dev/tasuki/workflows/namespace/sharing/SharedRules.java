@@ -20,8 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * Fingerprints of who may do what, where and when. Tokens, contacts, credentials and reasons stay
- * out, and so does the order of a list where it means nothing. Fields are named one by one, so that
- * a release that adds one still agrees with the release before it.
+ * out, and so does the order of a list where it means nothing.
  */
 final class SharedRules {
   private SharedRules() {}
@@ -101,9 +100,7 @@ final class SharedRules {
                 set(rule.runbooks()),
                 set(rule.environments()),
                 set(rule.who())));
-    if (!rule.targetsInferred()) {
-      fields.addAll(set(rule.targets()));
-    }
+    fields.addAll(set(rule.targets()));
     return fields;
   }
 

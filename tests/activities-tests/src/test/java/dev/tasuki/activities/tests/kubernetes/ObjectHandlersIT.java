@@ -5,8 +5,8 @@ import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ActionHandler.Outcome;
+import dev.tasuki.activity.Attempt;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.kubernetes.ApplyObject;
