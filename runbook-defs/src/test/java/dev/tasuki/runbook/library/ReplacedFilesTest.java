@@ -114,19 +114,6 @@ final class ReplacedFilesTest {
   }
 
   @Test
-  void aReplacementFromBeforeAParameterWasRenamedStillFits() throws IOException {
-    String earlier =
-        ShippedFiles.definition("db-has-heir")
-            .orElseThrow()
-            .content()
-            .replace(" formerly: heir,", "")
-            .replace("params.failoverTarget", "params.heir")
-            .replace("  failoverTarget: {", "  heir: {");
-
-    assertThat(load(earlier, "[db-failover]").runbooks()).containsOnlyKeys("db-failover");
-  }
-
-  @Test
   void sayingSoChangesNoDigest() throws IOException {
     Library silent = load("guard: nodes-mostly-ready" + STEPS, "[node-replace]");
     Library meant = load("guard: nodes-mostly-ready" + MEANT + STEPS, "[node-replace]");

@@ -6,8 +6,12 @@ import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.incidents.model.WantedDiagnoses;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.library.Library;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class CandidatesTest {
   private static final Library SHIPPED = Library.load(List.of(), StandardCatalogue.get());
@@ -28,9 +32,24 @@ final class CandidatesTest {
   }
 
   @Test
-  void aParameterMayBeGivenUnderItsFormerName() {
-    assertThat(read("db-failover database=shop heir=shop-2"))
-        .containsExactly("db-failover {database=shop, failoverTarget=shop-2} []");
+  void aParameterMayBeGivenUnderItsFormerName(@TempDir Path folder) throws IOException {
+    Files.writeString(
+        folder.resolve("own.yaml"),
+        """
+        runbook: own
+        title: Has a renamed parameter
+        category: test
+        owner: "@sre"
+        target: none
+        parameters: { replica: { type: string, formerly: reader } }
+        steps: [{ assert: params.replica != "", message: It is empty. }]
+        """);
+    Library own = Library.load(List.of(folder), StandardCatalogue.get());
+    WantedDiagnoses wanted = new WantedDiagnoses("r", "i", List.of("own reader=a"), List.of());
+
+    assertThat(Candidates.of(wanted, id -> own.find(id).map(CheckedRunbook::definition)))
+        .map(it -> it.parameters() + " " + it.lacking())
+        .containsExactly("{replica=a} []");
   }
 
   @Test

@@ -50,7 +50,8 @@ final class RingRunbookTest {
       IntStream.range(10, 50).mapToObj(n -> "workload-number-" + n).toList();
   private static final String FILE =
       """
-      shipped: [cloud-audit-restore, eks-upgrade, db-failover]
+      runbooks: [own]
+      shipped: [cloud-audit-restore, eks-upgrade]
       people: { members: { a: {}, b: {} }, groups: { "@dev": [a], "@sre": [b] } }
       policy:
         gates:
@@ -86,6 +87,17 @@ final class RingRunbookTest {
 
   @BeforeAll
   static void read() throws IOException {
+    Files.writeString(
+        Files.createDirectory(folder.resolve("own")).resolve("renamed.yaml"),
+        """
+        runbook: renamed
+        title: Has a renamed parameter
+        category: test
+        owner: "@sre"
+        target: account
+        parameters: { replica: { type: string, formerly: reader } }
+        steps: [{ assert: params.replica != "", message: It is empty. }]
+        """);
     english = configuration(FILE);
     japanese = configuration("language: ja\n" + FILE);
     runbooks =
@@ -136,13 +148,13 @@ final class RingRunbookTest {
   @Test
   void aValueForOneTargetWinsOverTheGeneralOneUnderEitherNameOfTheParameter() {
     Map<String, Object> given =
-        Map.of("database", "shop", "heir", "a", "stage.failoverTarget", "b", "prod.heir", "c");
+        Map.of("reader", "a", "stage.replica", "b", "prod.reader", "c");
 
     assertThat(
-            over(english, "db-failover", "fleet", given, Mode.DIAGNOSE).parameters(new TreeMap<>()))
-        .containsEntry("dev.failoverTarget", "a")
-        .containsEntry("stage.failoverTarget", "b")
-        .containsEntry("prod.failoverTarget", "c");
+            over(english, "renamed", "fleet", given, Mode.DIAGNOSE).parameters(new TreeMap<>()))
+        .containsEntry("dev.replica", "a")
+        .containsEntry("stage.replica", "b")
+        .containsEntry("prod.replica", "c");
   }
 
   @Test
