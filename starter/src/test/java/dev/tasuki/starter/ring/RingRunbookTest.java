@@ -147,11 +147,9 @@ final class RingRunbookTest {
 
   @Test
   void aValueForOneTargetWinsOverTheGeneralOneUnderEitherNameOfTheParameter() {
-    Map<String, Object> given =
-        Map.of("reader", "a", "stage.replica", "b", "prod.reader", "c");
+    Map<String, Object> given = Map.of("reader", "a", "stage.replica", "b", "prod.reader", "c");
 
-    assertThat(
-            over(english, "renamed", "fleet", given, Mode.DIAGNOSE).parameters(new TreeMap<>()))
+    assertThat(over(english, "renamed", "fleet", given, Mode.DIAGNOSE).parameters(new TreeMap<>()))
         .containsEntry("dev.replica", "a")
         .containsEntry("stage.replica", "b")
         .containsEntry("prod.replica", "c");
