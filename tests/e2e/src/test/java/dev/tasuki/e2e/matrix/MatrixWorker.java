@@ -1,6 +1,5 @@
 package dev.tasuki.e2e.matrix;
 
-import dev.tasuki.worker.MoreHands;
 import dev.tasuki.worker.WorkerApplication;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
@@ -25,17 +24,16 @@ public final class MatrixWorker {
       defineClasses(Path.of(build));
     }
     String ledger = System.getProperty(LEDGER, "");
-    WorkerApplication.main(
+    WorkerApplication.serve(
         arguments,
-        new MoreHands(
-            Stream.concat(
-                    Stream.of(new ReadOnlyHandler(ledger)),
-                    Arrays.stream(LedgerAction.values())
-                        .flatMap(kind ->
-                            Stream.of(
-                                new LedgerHandler(ledger, kind, false),
-                                new LedgerHandler(ledger, kind, true))))
-                .toList()));
+        Stream.concat(
+                Stream.of(new ReadOnlyHandler(ledger)),
+                Arrays.stream(LedgerAction.values())
+                    .flatMap(kind ->
+                        Stream.of(
+                            new LedgerHandler(ledger, kind, false),
+                            new LedgerHandler(ledger, kind, true))))
+            .toList());
   }
 
   /** With the folder at the front of its class path, the JVM would not use its class archive. */
