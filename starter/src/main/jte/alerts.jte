@@ -15,7 +15,7 @@
         <div class="grow">
           @if(what.run().isEmpty())<strong>${what.alert().isEmpty() ? what.integration() : what.alert()}</strong>@else<a class="title" href="${PagePaths.run(what.run())}">${what.alert()}</a>@endif
           @if(what.outcome().equals("unmatched"))<p>${words.text("web.alerts.unmatched.about")}</p>@endif
-          @if(!entry.message().isEmpty())<p class="sentence">${entry.messageText().in(words.language())}</p>@endif
+          @if(!entry.messageText().isEmpty())<p class="sentence">${entry.messageText().in(words.language())}</p>@endif
           <p class="muted facts">
             @for(String fact : java.util.List.of(what.integration(), what.severity(), Target.shown(what.target()), what.runbook()))@if(!fact.isEmpty())<span>${fact}</span>@endif@endfor
             @if(entry.count() > 1)<span>${words.text("web.alerts.times", entry.count())}</span>@endif

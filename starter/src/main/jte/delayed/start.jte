@@ -15,6 +15,6 @@
     @if(start.state() == DelayedStart.State.STARTED)<span><a href="${PagePaths.run(start.run())}">${words.text("web.delayed.run")}</a></span>@endif
   </p>
   @if(!start.reason().isEmpty())<p>${words.text("web.reason")}: ${start.reason()}</p>@endif
-  @if(!start.message().isEmpty())<p class="sentence">${words.said(start.messageText())}</p>@endif
+  @if(!start.messageText().isEmpty())<p class="sentence">${words.said(start.messageText())}</p>@endif
   @if(whole)@template.parts.values(words = words, values = words.parameters(start.parameters()))@endif
 </div>

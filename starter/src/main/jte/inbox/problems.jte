@@ -42,7 +42,7 @@
         <strong>${words.text("schedules.inbox", schedule.subject())}</strong>
         @for(var warning : schedule.warnings())<p>${words.said(warning)}</p>@endfor
         <p class="muted facts">
-          <span class="badge bad">${schedule.problem().map(it -> words.said(it.inWords())).orElse(words.text(schedule.note().isEmpty() ? "schedules.attention" : "web.status.schedule.refused"))}</span>
+          <span class="badge bad">${schedule.problem().map(it -> words.said(it.inWords())).orElse(words.text(schedule.noteText().isEmpty() ? "schedules.attention" : "web.status.schedule.refused"))}</span>
           @if(schedule.next().isPresent())<span>${words.text("web.status.schedule.next", schedule.time(schedule.next().get()))}</span>@endif
         </p>
       </div>

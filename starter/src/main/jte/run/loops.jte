@@ -26,7 +26,7 @@
         @template.parts.icon(name = Tone.of(item.state()).icon(), tone = Tone.of(item.state()).style())
         <div class="grow">
           <p><a href="${PagePaths.item(run.id(), item.path())}">${item.name()}</a> <span class="muted">${LoopCard.state(run, item.state(), words.language())}</span></p>
-          @if(!item.detail().isEmpty())<p class="muted written">${words.said(item.detailText())}</p>@endif
+          @if(!item.detailText().isEmpty())<p class="muted written">${words.said(item.detailText())}</p>@endif
         </div>
       </div>
     @endfor

@@ -20,7 +20,7 @@
             <span>${words.text("web.status.schedule." + schedule.state().name().toLowerCase(Locale.ROOT))}</span>
             @if(schedule.next().isPresent())<span>${words.text("web.status.schedule.next", schedule.time(schedule.next().get()))}</span>@endif
           </p>
-          @if(!schedule.note().isEmpty())<p class="muted">${words.said(schedule.noteText())}</p>@endif
+          @if(!schedule.noteText().isEmpty())<p class="muted">${words.said(schedule.noteText())}</p>@endif
           @template.status.results(words = words, schedule = schedule)
         </div>
       </div>

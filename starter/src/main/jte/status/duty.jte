@@ -34,7 +34,7 @@
             <span>${schedule.cron()} (${schedule.zone()})</span>
             @if(schedule.next().isPresent())<span>${words.text("web.status.schedule.next", schedule.time(schedule.next().get()))}</span>@endif
           </p>
-          @if(!schedule.note().isEmpty())<p class="muted">${words.said(schedule.noteText())}</p>@endif
+          @if(!schedule.noteText().isEmpty())<p class="muted">${words.said(schedule.noteText())}</p>@endif
           @template.status.results(words = words, schedule = schedule)
         </div>
         @template.parts.actions(visit = visit, forms = forms.turn(schedule))

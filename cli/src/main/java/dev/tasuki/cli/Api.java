@@ -215,10 +215,6 @@ public final class Api {
   /** What another server calls a problem may lack parts of ours. */
   @SuppressWarnings("ConstantConditions")
   private static boolean whole(ApiProblem problem) {
-    return java.util.stream.Stream.of(
-            Optional.ofNullable(problem.code()),
-            Optional.ofNullable(problem.detail()),
-            Optional.ofNullable(problem.differences()))
-        .allMatch(Optional::isPresent);
+    return problem.code() != null && !problem.detailText().isEmpty();
   }
 }

@@ -80,8 +80,7 @@ final class AuditCommandsTest {
             IncidentEntry.Kind.RUN_JOINED,
             "taro",
             "drain:prod-a:a",
-            "Drain",
-            Text.EMPTY);
+            Text.literal("Drain"));
     try (Journal journal = open()) {
       journal.append(
           List.of(

@@ -56,13 +56,12 @@ class DecisionCommandsTest {
             new OpenForm(
                 "pick",
                 3,
-                "Which?",
+                Text.literal("Which?"),
                 List.of("@sre"),
                 List.of(),
                 List.of("off", "shut"),
                 Instant.EPOCH,
-                Optional.empty(),
-                Text.EMPTY)));
+                Optional.empty())));
     shown.put("view", view);
     starter.answer("GET " + ShownRun.RUN, 200, shown);
     starter.answer(
@@ -113,11 +112,9 @@ class DecisionCommandsTest {
             "urn:x",
             "changed",
             409,
-            "the question has changed",
+            Text.literal("the question has changed"),
             "TSK315",
-            List.of("drain: pods 7 → 9"),
-            List.of(),
-            Text.EMPTY));
+            List.of(Text.literal("drain: pods 7 → 9"))));
     CommandRun run = starter.run("approve", "7f3a", "--digest", "deadbeef");
     assertThat(run.code).isEqualTo(1);
     assertThat(run.err)

@@ -74,7 +74,7 @@ class IncidentCommandsTest {
         Optional.empty(),
         Optional.empty(),
         1,
-        List.of(new IncidentEntry(1, at, IncidentEntry.Kind.OPENED, "ben", "SEV2", "", Text.EMPTY)),
+        List.of(new IncidentEntry(1, at, IncidentEntry.Kind.OPENED, "ben", "SEV2", Text.EMPTY)),
         false);
   }
 

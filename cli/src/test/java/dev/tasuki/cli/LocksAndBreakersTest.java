@@ -24,15 +24,11 @@ class LocksAndBreakersTest {
   void locksSaysWhoHasEachWhatThatRunWaitsForAndWhoWaitsInOrder() {
     LockSummary.Standing holder =
         new LockSummary.Standing(
-            ShownRun.ID,
-            "node-replace",
-            ShownRun.START,
-            "runs: drain",
-            Text.of("now.runs", "Drain n1"));
+            ShownRun.ID, "node-replace", ShownRun.START, Text.of("now.runs", "Drain n1"));
     LockSummary.Standing next =
-        new LockSummary.Standing("x:prod-a:1", "x", ShownRun.START, "", Text.EMPTY);
+        new LockSummary.Standing("x:prod-a:1", "x", ShownRun.START, Text.EMPTY);
     LockSummary.Standing last =
-        new LockSummary.Standing("x:prod-a:2", "x", ShownRun.START, "", Text.EMPTY);
+        new LockSummary.Standing("x:prod-a:2", "x", ShownRun.START, Text.EMPTY);
     starter.answer(
         "GET /api/v1/locks",
         200,

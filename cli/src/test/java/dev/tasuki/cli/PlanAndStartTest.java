@@ -37,7 +37,6 @@ class PlanAndStartTest {
                     "kubernetes.drain-node",
                     "disruptive",
                     Optional.of("Drain n1?"),
-                    "none: they run elsewhere",
                     Text.of("undo.none-because", "they run elsewhere"),
                     List.of(),
                     List.of(),
@@ -54,11 +53,10 @@ class PlanAndStartTest {
                     Optional.empty(),
                     Optional.of("Drain n1?"),
                     Optional.empty(),
-                    Optional.of("They run elsewhere."),
+                    Optional.of(Text.literal("They run elsewhere.")),
                     Optional.empty(),
                     List.of(),
                     List.of(),
-                    Text.EMPTY,
                     "")),
             List.of(
                 new PlanAnswer.PlannedGate(
@@ -70,8 +68,7 @@ class PlanAndStartTest {
                     List.of("hanako", "taro"),
                     Optional.of(Duration.ofHours(1)),
                     List.of("chosen"),
-                    Optional.empty(),
-                    Text.EMPTY)),
+                    Optional.empty())),
             List.of(),
             List.of(
                 new AppliedSetting(

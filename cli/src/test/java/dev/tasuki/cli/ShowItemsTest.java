@@ -21,7 +21,7 @@ class ShowItemsTest {
   /** Answers with a page that has one of two items. */
   private void answer(String name, boolean more) {
     RunPage page = ShownRun.held();
-    LoopItem item = new LoopItem("each." + name, name, ItemState.RUNNING, "", Text.EMPTY);
+    LoopItem item = new LoopItem("each." + name, name, ItemState.RUNNING, Text.EMPTY);
     LoopView loop =
         new LoopView("each", "each", 2, new TreeMap<>(), List.of(), List.of(item), more);
     starter.answerOnce(
@@ -57,7 +57,7 @@ class ShowItemsTest {
   @Test
   void theFailedItemsIncludeTheUnreachableOnes() {
     answerWith();
-    answerWith(new LoopItem("each.7", "web-7", ItemState.UNREACHABLE, "", Text.EMPTY));
+    answerWith(new LoopItem("each.7", "web-7", ItemState.UNREACHABLE, Text.EMPTY));
 
     CommandRun run = starter.run("show", "7f3a", "--items", "--state", "failed");
 

@@ -56,11 +56,10 @@ public final class ShownRun {
             "Drain",
             "kubernetes.drain-node",
             StepState.RUNNING,
-            "",
+            Text.EMPTY,
             1,
             Optional.of(START),
-            Optional.empty(),
-            Text.EMPTY);
+            Optional.empty());
     return page(RunState.RUNNING, List.of(), List.of(), drain);
   }
 
@@ -99,7 +98,7 @@ public final class ShownRun {
                 new HeldStep(
                     "drain",
                     3,
-                    "a budget",
+                    Text.literal("a budget"),
                     "TSK412",
                     false,
                     List.of(WayOn.RETRY, WayOn.DONE),
@@ -108,8 +107,7 @@ public final class ShownRun {
                     new TreeMap<>(Map.of("node", "n1")),
                     List.of("node"),
                     List.of("evicted"),
-                    true,
-                    Text.EMPTY))
+                    true))
             : List.of();
     RunView view =
         new RunView(
@@ -133,15 +131,7 @@ public final class ShownRun {
                 false,
                 Optional.empty()),
             new RunProgress(
-                state,
-                Optional.empty(),
-                "",
-                "now",
-                List.of(),
-                Text.EMPTY,
-                Text.EMPTY,
-                List.of(),
-                List.of()),
+                state, Optional.empty(), Text.EMPTY, Text.literal("now"), List.of(), List.of()),
             new OpenItems(requests, held, List.of(), List.of()),
             changes,
             List.of(steps),

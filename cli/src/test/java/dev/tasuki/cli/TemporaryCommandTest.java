@@ -27,7 +27,6 @@ class TemporaryCommandTest {
                 ShownRun.ID,
                 "resume",
                 "waiting",
-                "runs: merged",
                 Text.of("now.runs", "Wait for the pull request"))));
     CommandRun run = starter.run("temporary");
     assertThat(run.code).isZero();

@@ -226,11 +226,8 @@ public final class RecordingRun implements DynamicWorkflow {
           new RunProgress(
               RunState.WAITING,
               Optional.empty(),
-              "",
-              now,
-              List.of(),
               Text.EMPTY,
-              Text.EMPTY,
+              Text.literal(now),
               List.of(),
               List.of()),
           new OpenItems(List.of(request), List.of(), List.of(), List.of()),

@@ -324,7 +324,8 @@ final class SimulatedHandlers {
             && (code.category().passing() || code == RunbookError.OUTCOME_UNKNOWN);
     ApplicationFailure failure =
         again
-            ? ApplicationFailure.newFailure(message.english(), code.id())
+            ? ApplicationFailure.newFailure(
+                message.english(), code.id(), FailureDetails.of(code, message))
             : ApplicationFailure.newNonRetryableFailure(
                 message.english(), code.id(), refusal(code, message));
     failure.setStackTrace(new StackTraceElement[0]);

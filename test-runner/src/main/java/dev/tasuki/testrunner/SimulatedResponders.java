@@ -72,7 +72,7 @@ final class SimulatedResponders {
         ledger.asked(path);
         needed(
             new Asked(path, 1),
-            Text.of("test.at-form", path, form.text()),
+            Text.of("test.at-form", path, form.promptText().english()),
             act -> answers.answer(asking, form, act));
       }
     }

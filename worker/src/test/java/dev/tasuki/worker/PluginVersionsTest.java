@@ -150,10 +150,11 @@ class PluginVersionsTest {
         .contains("Implementation", "flags v1");
     run.install(jar("v2", Repeat.ASK));
     run.approve();
-    assertThat(run.request().differences().toString()).contains("flags v1", "flags v2");
+    assertThat(Text.inEnglish(run.request().differenceTexts()).toString())
+        .contains("flags v1", "flags v2");
     plugin.flags.put("owner", "dba");
     run.approve();
-    assertThat(run.request().differences().toString()).contains("owner-v2");
+    assertThat(Text.inEnglish(run.request().differenceTexts()).toString()).contains("owner-v2");
     assertThat(plugin.writes).isEmpty();
     run.approve();
 
@@ -184,7 +185,8 @@ class PluginVersionsTest {
     plugin.afterWrite.add(() -> run.install(jar("v2", Repeat.ASK)));
     run.start(jar("v1", Repeat.ASK), steps);
     run.approve();
-    assertThat(run.request().differences().toString()).contains("flags v1", "flags v2");
+    assertThat(Text.inEnglish(run.request().differenceTexts()).toString())
+        .contains("flags v1", "flags v2");
     run.approve();
 
     assertEnds(RunState.DONE, "v1 a=new", "v2 b=old-a");
@@ -276,7 +278,7 @@ class PluginVersionsTest {
     run.start(jar("v1", Repeat.TOKEN), SET);
     run.approve();
     run.order(WayOn.RETRY);
-    assertThat(run.request().differences().toString()).contains("was lost");
+    assertThat(Text.inEnglish(run.request().differenceTexts()).toString()).contains("was lost");
     run.abortWithUndo();
     assertThat(run.held().unknown()).isTrue();
     run.order(WayOn.SKIP);

@@ -75,7 +75,7 @@ final class Answers {
         && reported.isPresent()) {
       return reduced(new ExecutionReport.Succeeded(reported.get()), facts, call)
                   instanceof ExecutionReport.Succeeded(ActionAnswer kept, _)
-              && kept.flaw().isEmpty()
+              && kept.flawText().isEmpty()
           ? new ExecutionReport.Failed(why, Optional.of(kept))
           : new ExecutionReport.Failed(why);
     }

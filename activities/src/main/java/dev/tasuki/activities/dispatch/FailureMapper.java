@@ -75,7 +75,7 @@ public final class FailureMapper {
     ApplicationFailure.Builder failure =
         ApplicationFailure.newBuilder()
             .setType(details.code())
-            .setMessage(details.message())
+            .setMessage(details.messageText().english())
             .setDetails(details)
             .setNonRetryable(nonRetryable);
     details.retryAfter().ifPresent(failure::setNextRetryDelay);

@@ -37,7 +37,7 @@ final class LineReports {
       Text line =
           Text.of("run.again", Text.join(" ", details.code(), details.messageText().cut(250)))
               .rewritten(TerminalText::line);
-      task.lines().accept(new LiveLine(step, line.english(), line, true));
+      task.lines().accept(new LiveLine(step, line, true));
     }
   }
 

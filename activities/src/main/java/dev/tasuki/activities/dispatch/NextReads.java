@@ -63,7 +63,7 @@ final class NextReads {
     int characters = 0;
     for (NextRead one : reads) {
       characters += Json.write(last).length();
-      if (over || last.flaw().isPresent() || characters > ENOUGH) {
+      if (over || last.flawText().isPresent() || characters > ENOUGH) {
         return;
       }
       Optional<NextAnswer> result = result(one);

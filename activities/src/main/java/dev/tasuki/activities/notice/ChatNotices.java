@@ -57,11 +57,7 @@ public record ChatNotices(
         slack.isEmpty() && failures.stream().anyMatch(it -> it.error().category().passing());
     return Optional.of(
         new IncidentTold(
-            inSlack.map(IncidentTold::reached).orElse(List.of()),
-            Text.inEnglish(missed),
-            Optional.empty(),
-            again,
-            missed));
+            inSlack.map(IncidentTold::reached).orElse(List.of()), missed, Optional.empty(), again));
   }
 
   private void post(NamedSystem chat, WebhookNotice notice, List<RunbookException> failures) {

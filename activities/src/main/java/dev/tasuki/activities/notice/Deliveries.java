@@ -156,12 +156,7 @@ final class Deliveries {
 
   /** For parts that may be sent twice: the incident logs this, and sends again if that may help. */
   synchronized IncidentTold soFar() {
-    return new IncidentTold(
-        List.copyOf(reached),
-        Text.inEnglish(unreached()),
-        acknowledgedBy,
-        passing.isPresent(),
-        unreached());
+    return new IncidentTold(List.copyOf(reached), unreached(), acknowledgedBy, passing.isPresent());
   }
 
   private List<Text> unreached() {

@@ -7,7 +7,6 @@ import com.slack.api.model.block.LayoutBlock;
 import com.slack.api.model.block.SectionBlock;
 import com.slack.api.util.json.GsonFactory;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.runs.view.EarlierViews;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.slack.blockkit.Block;
@@ -80,7 +79,10 @@ final class ClosedApprovalRequest {
 
   /** An earlier release gave its blocks no ids. */
   private Optional<String> postedEarlier(String key, String text) {
-    return EarlierViews.after(Text.of(key, "").in(language), Text.unkeyed(text));
+    String beginning = Text.of(key, "").in(language);
+    return text.startsWith(beginning)
+        ? Optional.of(text.substring(beginning.length()))
+        : Optional.empty();
   }
 
   private String decision(RunView view, ApprovalRequestKey key, String outcome) {

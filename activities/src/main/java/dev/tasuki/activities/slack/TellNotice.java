@@ -92,13 +92,16 @@ public final class TellNotice implements EngineActivity<NoticeRequest, NoticeTol
     }
     if (notice.kind() == Notice.Kind.BRANCH_IN_FORCE) {
       return SlackMessage.of(
-          title, List.of(Block.Section.of(title + "\n" + SlackText.line(notice.why(), LONGEST))));
+          title,
+          List.of(
+              Block.Section.of(
+                  title + "\n" + SlackText.line(notice.whyText().english(), LONGEST))));
     }
     String reason =
         notice
             .error()
             .map(error -> ErrorText.of(error, notice.whyText(), language) + " (" + error.id() + ")")
-            .orElseGet(notice::why);
+            .orElseGet(notice.whyText()::english);
     String why = Text.of("notices.slack.notice.why", SlackText.line(reason, LONGEST)).in(language);
     String next = Text.of(kind + ".next", SlackText.code(notice.command(), LONGEST)).in(language);
     return SlackMessage.of(
@@ -118,7 +121,8 @@ public final class TellNotice implements EngineActivity<NoticeRequest, NoticeTol
 
   private SlackMessage report(String title, Notice notice) {
     List<Block> blocks = new ArrayList<>(List.of(Block.Section.of(title)));
-    ShortList.of(notice.why().lines().filter(line -> !line.isBlank()).toList(), MOST_LINES)
+    ShortList.of(
+            notice.whyText().english().lines().filter(line -> !line.isBlank()).toList(), MOST_LINES)
         .forEach(line -> blocks.add(Block.Section.of(SlackText.line(line, 500))));
     blocks.add(
         Block.Context.of(

@@ -211,7 +211,7 @@ class ActionActivityTest {
 
   @Test
   void anUnknownActionSaysWhatToDo() {
-    assertThat(temporal.failureOf("kubernetes.fly", Calls.of("node", "n1")).message())
+    assertThat(temporal.failureOf("kubernetes.fly", Calls.of("node", "n1")).messageText().english())
         .contains("no action handler for \"kubernetes.fly\"");
   }
 
@@ -220,7 +220,7 @@ class ActionActivityTest {
     String action = "alert.state";
     FailureDetails failure = temporal.failureOf(action, Calls.of("op", "undo"));
     assertThat(failure.code()).isEqualTo(RunbookError.ACTION_WITHOUT_HAND.id());
-    assertThat(failure.message())
+    assertThat(failure.messageText().english())
         .startsWith(
             "this version of Tasuki has no action handler for \"%s\", only its contract; nothing was done"
                 .formatted(action));

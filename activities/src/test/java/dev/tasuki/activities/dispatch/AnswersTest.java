@@ -153,7 +153,7 @@ final class AnswersTest {
   void whatCannotBeKeptOfAChangeHidesNotThatItHappened() {
     ActionAnswer answer = changed(none, keeping("result.nothing", Optional.empty()), "taro");
     assertThat(answer.changed()).isTrue();
-    assertThat(answer.flaw().orElseThrow()).contains("result.nothing");
+    assertThat(answer.flawText().orElseThrow().english()).contains("result.nothing");
     assertThat(answer.output()).isEmpty();
   }
 

@@ -236,7 +236,7 @@ class ChangedTargetIT {
         case Then.AskedAgain(List<String> differences) -> {
           FailureDetails failure = failureOf(scene, call);
           assertThat(failure.code()).isEqualTo(RunbookError.APPROVAL_STALE.id());
-          assertThat(failure.message()).contains(differences);
+          assertThat(failure.messageText().english()).contains(differences);
           assertThat(scene.changes()).isZero();
         }
         case Then.Runs(int changes) -> {

@@ -62,7 +62,7 @@ class LineReportsTest {
                 Duration.ZERO,
                 Duration.ZERO,
                 _ -> Heartbeats.Standing.CURRENT,
-                line -> told.add(line.line()),
+                line -> told.add(line.lineText().english()),
                 _ -> {},
                 () -> nanos);
         LineReports.failed(

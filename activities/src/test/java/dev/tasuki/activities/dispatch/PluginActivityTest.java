@@ -82,7 +82,7 @@ final class PluginActivityTest {
   void aRefusalLeavesNothingToUndo() {
     FailureDetails failure = temporal.failureOf("own.good", Calls.of("how", "refuse"));
 
-    assertThat(failure.message()).isEqualTo("It is locked.");
+    assertThat(failure.messageText().english()).isEqualTo("It is locked.");
     assertThat(failure.untouched()).isTrue();
   }
 
@@ -106,7 +106,11 @@ final class PluginActivityTest {
   void anUndoDoesNotRestoreAMaskedValue() {
     CREDENTIALS.aside = true;
     try {
-      assertThat(temporal.failureOf("own.good", Calls.of("how", "key=[secret]")).message())
+      assertThat(
+              temporal
+                  .failureOf("own.good", Calls.of("how", "key=[secret]"))
+                  .messageText()
+                  .english())
           .contains("masked");
       assertThat(
               temporal
@@ -123,7 +127,7 @@ final class PluginActivityTest {
   void anUnusablePluginSaysWhyAndOtherHandlersWork(String action, String why) {
     FailureDetails failure = temporal.failureOf(action, Calls.of("how", "done"));
 
-    assertThat(failure.message()).contains(why);
+    assertThat(failure.messageText().english()).contains(why);
     assertThat(failure.untouched()).isTrue();
     assertThat(
             temporal

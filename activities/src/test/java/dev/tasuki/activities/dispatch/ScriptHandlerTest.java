@@ -380,6 +380,8 @@ final class ScriptHandlerTest {
 
   private void assertRefused(String activity, ActionCall call, RunbookError code) {
     FailureDetails failure = worker.temporal.failureOf(activity, call);
-    assertThat(failure.code()).as("%s: %s", activity, failure.message()).isEqualTo(code.id());
+    assertThat(failure.code())
+        .as("%s: %s", activity, failure.messageText().english())
+        .isEqualTo(code.id());
   }
 }

@@ -21,6 +21,7 @@ import dev.tasuki.incidents.rule.PagingMethod;
 import dev.tasuki.protocol.incident.IncidentDelivery;
 import dev.tasuki.protocol.incident.IncidentTold;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import io.temporal.activity.Activity;
 import io.temporal.activity.ActivityOptions;
 import io.temporal.activity.DynamicActivity;
@@ -210,7 +211,7 @@ class DeliverNoticeIT {
         .containsExactly(List.of("aiko@shop.test"), List.of("ben@shop.test"));
     assertThat(box.taken.getLast().data()).contains("INC-2026-0142 SEV3: Checkout fails");
     assertThat(told.reached()).containsExactly("aiko", "ben");
-    assertThat(told.missed())
+    assertThat(Text.inEnglish(told.missedTexts()))
         .containsExactly(
             "chie has no mail address in tasuki.yml", "nobody stands for nobody who can be told");
   }
@@ -222,7 +223,7 @@ class DeliverNoticeIT {
         .extracting(Mailbox.Delivery::to)
         .containsExactly(List.of("ben@shop.test"));
     assertThat(told.reached()).containsExactly("ben");
-    assertThat(told.missed())
+    assertThat(Text.inEnglish(told.missedTexts()))
         .satisfiesExactly(
             abe -> assertThat(abe).startsWith("abe was not reached").contains("452"),
             ada -> assertThat(ada).startsWith("ada was not reached").contains("550"));
@@ -232,7 +233,7 @@ class DeliverNoticeIT {
   void aMailWhoseAnswerIsLostIsSaidToBeUnknownAndNotSentAgain() {
     box.losesAnswer = true;
     dies = true;
-    assertThat(call(PagingMethod.MAIL, "ben").missed())
+    assertThat(Text.inEnglish(call(PagingMethod.MAIL, "ben").missedTexts()))
         .containsExactly("whether ben was reached is not known; it is not sent again");
     assertThat(box.taken).hasSize(1);
   }
@@ -249,7 +250,7 @@ class DeliverNoticeIT {
   void aCallThatWasRefusedForNowIsMadeByTheNextAttempt() {
     twilio.faults.put("POST", 429);
     beforeSecondAttempt = twilio.faults::clear;
-    assertThat(call(PagingMethod.PHONE, "aiko").missed())
+    assertThat(Text.inEnglish(call(PagingMethod.PHONE, "aiko").missedTexts()))
         .containsExactly("aiko did not pick up the phone");
     assertThat(twilio.calls).hasSize(1);
   }
@@ -259,14 +260,19 @@ class DeliverNoticeIT {
     refused.put("@sre", 400);
     IncidentTold told = call(PagingMethod.PAGER, "@sre", "@dev", "@csirt");
     assertThat(told.reached()).containsExactly("@csirt");
-    assertThat(told.missed()).hasSize(2).contains("@dev has no pager in tasuki.yml");
+    assertThat(Text.inEnglish(told.missedTexts()))
+        .hasSize(2)
+        .contains("@dev has no pager in tasuki.yml");
     assertThat(told.again()).isFalse();
 
     paged.clear();
     refused.put("@sre", 503);
     IncidentTold first = call(PagingMethod.PAGER, "@sre", "@csirt");
     assertThat(first.reached()).containsExactly("@csirt");
-    assertThat(first.missed()).singleElement().asString().contains("@sre is not confirmed", "503");
+    assertThat(Text.inEnglish(first.missedTexts()))
+        .singleElement()
+        .asString()
+        .contains("@sre is not confirmed", "503");
     assertThat(first.again()).isTrue();
     refused.clear();
     assertThat(call(PagingMethod.PAGER, "@sre", "@csirt").reached())

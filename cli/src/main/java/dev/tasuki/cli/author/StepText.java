@@ -39,11 +39,10 @@ public final class StepText {
     step.undo()
         .filter(undo -> !undo.isEmpty())
         .ifPresent(undo -> text.line(depth + 1, told("cli.describe.undo", undo)));
-    step.noUndo()
+    step.noUndoText()
         .ifPresent(why ->
             text.line(
-                depth + 1,
-                told("cli.describe.noundo", why.isEmpty() ? "-" : step.noUndoText().in(language))));
+                depth + 1, told("cli.describe.noundo", why.isEmpty() ? "-" : why.in(language))));
   }
 
   private String first(PlannedStep step) {

@@ -28,7 +28,7 @@ public final class DelayedCommand extends ServerCommand {
         start.state().inWords().in(language()),
         TerminalText.line(start.mode()),
         TerminalText.line(start.requester()));
-    if (!start.message().isEmpty()) {
+    if (!start.messageText().isEmpty()) {
       listing.note(TerminalText.line(start.messageText().in(language())));
     }
   }

@@ -5,8 +5,8 @@ import dev.tasuki.protocol.activity.NextAnswer;
 import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.json.LeavesOutEmpty;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,8 @@ import java.util.TreeMap;
  *     encoded by {@link dev.tasuki.values.type.Kept}
  * @param changed false if the target was already in the desired state; such a step is not undone
  * @param kept whether the output was reduced by its {@link Keeping}
- * @param flaw why reducing the output failed; if present, the output has only what an undo needs
+ * @param flawText why reducing the output failed; if present, the output has only what an undo
+ *     needs
  * @param evidence the digest of the stored evidence: {@code sha256:} and 64 hexadecimal digits
  * @param auditIds the ids of its first 500 change requests in the target's audit log
  * @param next the results of those {@link ActionCall#next} reads that were done, in order
@@ -33,12 +34,11 @@ public record ActionAnswer(
     SortedMap<String, Object> output,
     boolean changed,
     boolean kept,
-    Optional<String> flaw,
+    @WithEnglish("flaw") Optional<Text> flawText,
     Optional<String> evidence,
     List<String> auditIds,
     List<NextAnswer> next,
     List<Text> advice,
-    @Beside Text flawText,
     Optional<Alterations> altered,
     List<BoundPart> reached) {
   public ActionAnswer {
@@ -47,64 +47,32 @@ public record ActionAnswer(
     next = List.copyOf(next);
     reached = List.copyOf(reached);
     output = Collections.unmodifiableSortedMap(new TreeMap<>(output));
-    flawText = Text.beside(flaw.orElse(""), flawText);
   }
 
-  /** An answer in which nothing is altered. */
-  public ActionAnswer(
-      SortedMap<String, Object> output,
-      boolean changed,
-      boolean kept,
-      Optional<String> flaw,
-      Optional<String> evidence,
-      List<String> auditIds,
-      List<NextAnswer> next,
-      List<Text> advice,
-      Text flawText) {
+  /** An answer without evidence, in which nothing is altered. */
+  private ActionAnswer(
+      SortedMap<String, Object> output, boolean changed, boolean kept, Optional<Text> flaw) {
     this(
         output,
         changed,
         kept,
         flaw,
-        evidence,
-        auditIds,
-        next,
-        advice,
-        flawText,
+        Optional.empty(),
+        List.of(),
+        List.of(),
+        List.of(),
         Optional.empty(),
         List.of());
-  }
-
-  /** With a flaw that has only English, as own actions give it. */
-  public ActionAnswer(
-      SortedMap<String, Object> output,
-      boolean changed,
-      boolean kept,
-      Optional<String> flaw,
-      Optional<String> evidence,
-      List<String> auditIds,
-      List<NextAnswer> next,
-      List<Text> advice) {
-    this(output, changed, kept, flaw, evidence, auditIds, next, advice, Text.EMPTY);
   }
 
   /** The whole answer. */
   public ActionAnswer(SortedMap<String, Object> output, boolean changed) {
-    this(
-        output,
-        changed,
-        false,
-        Optional.empty(),
-        Optional.empty(),
-        List.of(),
-        List.of(),
-        List.of());
+    this(output, changed, false, Optional.empty());
   }
 
   /** What is kept of an answer. */
   public static ActionAnswer kept(SortedMap<String, Object> kept, boolean changed) {
-    return new ActionAnswer(
-        kept, changed, true, Optional.empty(), Optional.empty(), List.of(), List.of(), List.of());
+    return new ActionAnswer(kept, changed, true, Optional.empty());
   }
 
   /** The action came to its end, and nothing can be kept of its answer. */
@@ -115,16 +83,7 @@ public record ActionAnswer(
   /** The same, with the part of the answer that its undo needs. */
   public static ActionAnswer flawed(
       Text flaw, SortedMap<String, Object> essential, boolean changed) {
-    return new ActionAnswer(
-        essential,
-        changed,
-        true,
-        Optional.of(flaw.english()),
-        Optional.empty(),
-        List.of(),
-        List.of(),
-        List.of(),
-        flaw);
+    return new ActionAnswer(essential, changed, true, Optional.of(flaw));
   }
 
   /** The same, for a team's own actions. */
@@ -142,12 +101,11 @@ public record ActionAnswer(
         output,
         changed,
         kept,
-        flaw,
+        flawText,
         evidence,
         auditIds,
         next,
         advice,
-        flawText,
         alterations.ifAny(),
         reached);
   }
@@ -158,12 +116,11 @@ public record ActionAnswer(
         output,
         changed,
         kept,
-        flaw,
+        flawText,
         Optional.of(digest),
         auditIds,
         next,
         advice,
-        flawText,
         altered,
         reached);
   }
@@ -171,24 +128,23 @@ public record ActionAnswer(
   /** Returns a copy with the audit ids of the requests that were sent. */
   public ActionAnswer audited(List<String> sent) {
     return new ActionAnswer(
-        output, changed, kept, flaw, evidence, sent, next, advice, flawText, altered, reached);
+        output, changed, kept, flawText, evidence, sent, next, advice, altered, reached);
   }
 
   /** The same, and what was read after it. */
   public ActionAnswer followedBy(List<NextAnswer> results) {
     return new ActionAnswer(
-        output, changed, kept, flaw, evidence, auditIds, results, advice, flawText, altered,
-        reached);
+        output, changed, kept, flawText, evidence, auditIds, results, advice, altered, reached);
   }
 
   /** The same, and what users have to do because of it. */
   public ActionAnswer advising(List<Text> lines) {
     return new ActionAnswer(
-        output, changed, kept, flaw, evidence, auditIds, next, lines, flawText, altered, reached);
+        output, changed, kept, flawText, evidence, auditIds, next, lines, altered, reached);
   }
 
   public ActionAnswer reaching(List<BoundPart> parts) {
     return new ActionAnswer(
-        output, changed, kept, flaw, evidence, auditIds, next, advice, flawText, altered, parts);
+        output, changed, kept, flawText, evidence, auditIds, next, advice, altered, parts);
   }
 }

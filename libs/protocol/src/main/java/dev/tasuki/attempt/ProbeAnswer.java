@@ -2,8 +2,8 @@ package dev.tasuki.attempt;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 
 /** Whether a lost attempt had its effect. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "probe")
@@ -20,33 +20,19 @@ public sealed interface ProbeAnswer {
    * The attempt had no effect. Requires conclusive evidence, read after the request can no longer
    * take effect.
    */
-  record DidNotHappen(String because, @Beside Text becauseText) implements ProbeAnswer {
-    public DidNotHappen {
-      becauseText = Text.beside(because, becauseText);
-    }
-
-    public DidNotHappen(Text because) {
-      this(because.english(), because);
-    }
+  record DidNotHappen(@WithEnglish("because") Text becauseText) implements ProbeAnswer {
 
     /** For a team's own actions. */
     public DidNotHappen(String because) {
-      this(because, Text.EMPTY);
+      this(Text.literal(because));
     }
   }
 
-  record CannotTell(String because, @Beside Text becauseText) implements ProbeAnswer {
-    public CannotTell {
-      becauseText = Text.beside(because, becauseText);
-    }
-
-    public CannotTell(Text because) {
-      this(because.english(), because);
-    }
+  record CannotTell(@WithEnglish("because") Text becauseText) implements ProbeAnswer {
 
     /** For a team's own actions. */
     public CannotTell(String because) {
-      this(because, Text.EMPTY);
+      this(Text.literal(because));
     }
   }
 }

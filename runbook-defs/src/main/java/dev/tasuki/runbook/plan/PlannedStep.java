@@ -1,8 +1,8 @@
 package dev.tasuki.runbook.plan;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param target where it works, if that is not the run's target
  * @param gate the approval request that is asked before it
  * @param undo what takes it back: an action, or {@code ""} where the lines below say it
- * @param noUndo why nothing takes it back
+ * @param noUndoText why nothing takes it back
  * @param calls which of an action's calls it is, such as {@code eks UpdateNodegroupVersion}; empty
  *     where the action is only one
  * @param locks that are taken before the first change in it
@@ -37,11 +37,10 @@ public record PlannedStep(
     Optional<String> target,
     Optional<String> gate,
     Optional<String> undo,
-    Optional<String> noUndo,
+    @WithEnglish("noUndo") Optional<Text> noUndoText,
     Optional<String> calls,
     List<String> locks,
     List<String> guards,
-    @Beside Text noUndoText,
     String whenInWords) {
   /** The kind of a plan line. Each constant documents the line's arguments. */
   public enum Kind {
@@ -104,7 +103,6 @@ public record PlannedStep(
   public PlannedStep {
     // An older starter does not send it.
     whenInWords = Objects.requireNonNullElse(whenInWords, "");
-    noUndoText = Text.beside(noUndo.orElse(""), noUndoText);
     words = List.copyOf(words);
     locks = List.copyOf(locks);
     guards = List.copyOf(guards);

@@ -277,11 +277,10 @@ public final class PlannedSteps {
             cover.target().map(shown::of),
             cover.gate().map(Gate::ask).map(shown::of),
             called.undo(),
-            called.noUndo().map(Text::english),
+            called.noUndo(),
             called.calls(),
             cover.allLocks().stream().map(shown::of).toList(),
             cover.guards().stream().map(GuardUse::guard).toList(),
-            called.noUndo().orElse(Text.EMPTY),
             when.map(condition -> shown.when(condition, Optional.empty())).orElse("")));
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Template;
-import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.problem.CauseText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -108,9 +108,8 @@ final class OptionalOperandsTest {
     assertThat(Expressions.report(template, ROW)).isEqualTo("a-(?)");
     assertThatThrownBy(() -> Expressions.renderTree(template.text(), ROW))
         .hasMessageContaining("a value in it is absent")
-        .satisfies(e ->
-            assertThat(Sentences.in(String.valueOf(e.getMessage()), Locale.JAPANESE))
-                .doesNotContain("absent"));
+        .satisfies(
+            e -> assertThat(CauseText.message(e).in(Locale.JAPANESE)).doesNotContain("absent"));
   }
 
   @Test

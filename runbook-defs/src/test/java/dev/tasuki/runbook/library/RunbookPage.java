@@ -12,7 +12,6 @@ import dev.tasuki.runbook.plan.KnownText;
 import dev.tasuki.runbook.plan.PlannedStep;
 import dev.tasuki.runbook.plan.PlannedStep.Kind;
 import dev.tasuki.runbook.plan.PlannedSteps;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.Values;
 import java.util.ArrayList;
@@ -139,7 +138,7 @@ final class RunbookPage {
   }
 
   static boolean changes(PlannedStep step) {
-    return step.undo().isPresent() || step.noUndo().isPresent();
+    return step.undo().isPresent() || step.noUndoText().isPresent();
   }
 
   static String name(PlannedStep step) {
@@ -212,9 +211,8 @@ final class RunbookPage {
     return rows;
   }
 
-  /** The runbook's own reasons are translated already; those of the catalogue are not. */
   private String whyNoUndo(PlannedStep step) {
-    return Sentences.in(step.noUndo().orElseThrow(), Locale.of(language.code()));
+    return step.noUndoText().orElseThrow().in(Locale.of(language.code()));
   }
 
   private Stream<List<String>> rights(CheckedRunbook runbook) {

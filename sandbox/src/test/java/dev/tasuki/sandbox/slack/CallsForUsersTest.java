@@ -89,7 +89,7 @@ class CallsForUsersTest {
           .singleElement()
           .satisfies(p -> {
             assertThat(p.groups()).containsExactly("@leads");
-            assertThat(p.summary()).contains("Replace a node", "prod-a", Views.RUN);
+            assertThat(p.summaryText().english()).contains("Replace a node", "prod-a", Views.RUN);
           });
     }
   }
@@ -245,11 +245,9 @@ class CallsForUsersTest {
             Risk.DISRUPTIVE,
             input,
             new TreeMap<>(),
-            effects,
-            "uncordon",
-            Fidelity.FULL,
-            List.of(),
-            Text.EMPTY);
+            effects.stream().map(Text::literal).toList(),
+            Text.literal("uncordon"),
+            Fidelity.FULL);
     RunView view = Views.asking(now, "Replace n1?", 1);
     view =
         Views.replacing(
@@ -288,11 +286,9 @@ class CallsForUsersTest {
                         "routing",
                         Map.of("weights", Map.of(), "zones", List.of("a".repeat(90), "b"))))),
             new TreeMap<>(),
-            List.of(calls.english()),
-            "none",
-            Fidelity.NONE,
             List.of(calls),
-            Text.EMPTY);
+            Text.literal("none"),
+            Fidelity.NONE);
     try (SlackFixture fixture = new SlackFixture()) {
       fixture.announce(
           Views.asking(now, Views.question(now, "Reboot it?", List.of(step))), new TreeMap<>());

@@ -116,7 +116,6 @@ final class RecordingRunService implements RunService {
             person.name(),
             request.at(),
             DelayedStart.State.WAITING,
-            "",
             Text.EMPTY));
     return delayed.getLast();
   }
@@ -146,7 +145,6 @@ final class RecordingRunService implements RunService {
                 "kubernetes.drain-node",
                 "disruptive",
                 Optional.empty(),
-                "none",
                 Text.of("value.none"),
                 List.of(),
                 List.of(),
@@ -290,7 +288,6 @@ final class RecordingRunService implements RunService {
         List.of(person.name()),
         List.of(),
         request.until(),
-        List.of(),
         List.of(),
         List.of());
   }

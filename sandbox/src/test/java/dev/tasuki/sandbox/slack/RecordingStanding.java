@@ -31,7 +31,6 @@ final class RecordingStanding implements StandingService {
         "tidy",
         "prod-a",
         StandingJudge.State.WAITING,
-        says.english(),
         says,
         2,
         "sha256:1",

@@ -82,16 +82,15 @@ final class RecordingStatus implements StatusService {
             "0 3 * * *",
             "Asia/Tokyo",
             ScheduleSummary.State.ACTIVE,
-            "",
+            Text.EMPTY,
             Optional.of(AT),
             0,
             0,
-            Text.EMPTY,
             List.of(),
             Optional.empty(),
             Optional.empty(),
             0,
-            Optional.of(new ScheduleSummary.Outlook(true, ASKS.english(), ASKS))));
+            Optional.of(new ScheduleSummary.Outlook(true, ASKS))));
   }
 
   @Override

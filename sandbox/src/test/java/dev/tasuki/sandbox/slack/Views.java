@@ -63,11 +63,10 @@ public final class Views {
                     step.getKey(),
                     "",
                     step.getValue(),
-                    "",
+                    Text.EMPTY,
                     1,
                     Optional.empty(),
-                    Optional.empty(),
-                    Text.EMPTY))
+                    Optional.empty()))
             .toList());
     return Json.convert(json, RunView.class);
   }
@@ -124,11 +123,9 @@ public final class Views {
                     Risk.DISRUPTIVE,
                     new TreeMap<>(Map.of("node", ask)),
                     new TreeMap<>(Map.of("uid", "7d0a")),
-                    List.of("evicts 7 pods " + ask),
-                    "uncordon",
-                    Fidelity.FULL,
-                    List.of(),
-                    Text.EMPTY))
+                    List.of(Text.literal("evicts 7 pods " + ask)),
+                    Text.literal("uncordon"),
+                    Fidelity.FULL))
             .toList();
     return question(asked, ask, planned);
   }
@@ -144,7 +141,7 @@ public final class Views {
         new HeldStep(
             "replace/drain",
             1,
-            "the pods web-1 and web-2 could not be evicted",
+            Text.literal("the pods web-1 and web-2 could not be evicted"),
             "TSK402",
             unknown,
             List.of(WayOn.RETRY, WayOn.SKIP, WayOn.ABORT),
@@ -153,8 +150,7 @@ public final class Views {
             new TreeMap<>(),
             List.of(),
             List.of(),
-            false,
-            Text.EMPTY);
+            false);
     return with(started, RunState.HELD, "held", List.of(held), List.of());
   }
 
@@ -168,13 +164,12 @@ public final class Views {
         new OpenForm(
             "cause",
             1,
-            "What broke the node?",
+            Text.literal("What broke the node?"),
             List.of("@leads"),
             List.of(),
             List.of(),
             started,
-            Optional.empty(),
-            Text.EMPTY);
+            Optional.empty());
     return with(started, RunState.WAITING, "waits", List.of(), List.of(form));
   }
 
@@ -196,11 +191,9 @@ public final class Views {
                     Risk.ofWord(risk),
                     new TreeMap<>(),
                     new TreeMap<>(),
-                    List.of("effect of " + risk),
-                    "none",
-                    Fidelity.FULL,
-                    List.of(),
-                    Text.EMPTY))
+                    List.of(Text.literal("effect of " + risk)),
+                    Text.literal("none"),
+                    Fidelity.FULL))
             .toList();
     return question(asked, "Go?", steps);
   }
@@ -233,11 +226,8 @@ public final class Views {
         new RunProgress(
             state,
             Optional.empty(),
-            wrong,
-            "asks for approval",
-            List.of(),
-            Text.EMPTY,
-            Text.EMPTY,
+            Text.literal(wrong),
+            Text.literal("asks for approval"),
             List.of(),
             List.of()),
         new OpenItems(requests, List.of(), List.of(), List.of()),
@@ -250,11 +240,10 @@ public final class Views {
                 "Replace it",
                 "",
                 step,
-                "",
+                Text.EMPTY,
                 1,
                 Optional.empty(),
-                Optional.empty(),
-                Text.EMPTY)),
+                Optional.empty())),
         List.of(),
         new RunResults(
             List.of(),

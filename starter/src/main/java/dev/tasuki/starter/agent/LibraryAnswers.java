@@ -85,7 +85,7 @@ final class LibraryAnswers {
           row.title(),
           row.action(),
           row.risk(),
-          it.undo(),
+          it.undoText().english(),
           it.ruledOut() ? List.of(row.when()) : row.details());
     }
   }

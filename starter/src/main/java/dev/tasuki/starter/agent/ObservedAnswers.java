@@ -13,7 +13,6 @@ import dev.tasuki.runs.view.asked.CardRow;
 import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
-import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.ShortList;
@@ -57,7 +56,7 @@ final class ObservedAnswers {
       Stream<String> asked =
           Stream.of(
                   view.open().approvals().stream().map(OpenApproval::ask),
-                  view.open().forms().stream().map(OpenForm::text),
+                  view.open().forms().stream().map(one -> one.promptText().english()),
                   view.open().held().stream().map(HeldStep::why))
               .flatMap(texts -> texts);
       return new Run(
@@ -112,8 +111,8 @@ final class ObservedAnswers {
       return new Effect(
           step.action(),
           step.risk().word(),
-          lines(step.effects().stream()),
-          Bounded.line(step.undo(), LINE));
+          lines(Text.inEnglish(step.effectTexts()).stream()),
+          Bounded.line(step.undoText().english(), LINE));
     }
   }
 

@@ -43,11 +43,9 @@ public final class HttpProblems {
                 "urn:tasuki:error:" + error.id().toLowerCase(Locale.ROOT),
                 error.meaning(),
                 status.getCode(),
-                detail.english(),
+                detail,
                 error.id(),
-                Text.inEnglish(differences),
-                differences,
-                detail));
+                differences));
   }
 
   public static HttpStatus status(RunbookError error) {

@@ -150,7 +150,6 @@ public final class DelayedStarts {
         start.requester().name(),
         at,
         DelayedStart.State.WAITING,
-        "",
         Text.EMPTY);
   }
 

@@ -6,8 +6,8 @@ import dev.tasuki.incidents.drill.DrillRecord;
 import dev.tasuki.incidents.drill.DrillScore;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.WorkflowIds;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;
 import io.temporal.workflow.QueryMethod;
@@ -66,20 +66,15 @@ public interface DrillWorkflow {
    *
    * @param made id of the incident or run that it began; otherwise empty
    * @param ending present where the drill ends by it
-   * @param left what it could not put back
+   * @param leftTexts what it could not put back
    */
   record Done(
       String made,
       Optional<Ending> ending,
-      List<String> left,
-      Optional<DrillScore> score,
-      @Beside List<Text> leftTexts) {
+      @WithEnglish("left") List<Text> leftTexts,
+      Optional<DrillScore> score) {
     public Done {
-      leftTexts = Text.beside(left, leftTexts);
-    }
-
-    public Done(String made, Optional<Ending> ending, List<Text> left, Optional<DrillScore> score) {
-      this(made, ending, Text.inEnglish(left), score, left);
+      leftTexts = List.copyOf(leftTexts);
     }
 
     static final Done NOTHING = made("");

@@ -195,9 +195,8 @@ public final class DrillsOfTarget implements DrillWorkflow {
           Stream.concat(faults.values().stream(), restoring.stream()).toList(),
           ending,
           score,
-          Text.inEnglish(left),
-          over,
-          left);
+          left,
+          over);
     }
   }
 }

@@ -37,8 +37,7 @@ record ListedLock(WorkflowExecutionMetadata lock) {
     }
     Text now = RunLine.shortened(line.get().nowText());
     Standing holder =
-        new Standing(
-            run.id(), run.run().getWorkflowType(), status.since().get(), now.english(), now);
+        new Standing(run.id(), run.run().getWorkflowType(), status.since().get(), now);
     return line.get().locks().stream()
         .filter(key -> LockWorkflow.idOf(key).equals(lock.getExecution().getWorkflowId()))
         .findFirst()

@@ -148,8 +148,7 @@ public final class RunLocks {
   }
 
   private static Standing standing(LockClaim claim, Text now) {
-    return new Standing(
-        claim.run().workflowId(), claim.run().runbook(), claim.since(), now.english(), now);
+    return new Standing(claim.run().workflowId(), claim.run().runbook(), claim.since(), now);
   }
 
   /**

@@ -142,8 +142,7 @@ public final class PlannedGates {
                   .filter(own -> own.compareTo(policy.expires()) < 0)
                   .orElse(policy.expires())),
           AnswerUse.forms(Outline.of(runbook.definition())),
-          Optional.empty(),
-          Text.EMPTY);
+          Optional.empty());
     } catch (RunbookException e) {
       return nobody(placed, shown.at(placed).of(gate.ask()), risk, where, e.text());
     }
@@ -160,8 +159,7 @@ public final class PlannedGates {
         List.of(),
         Optional.empty(),
         List.of(),
-        Optional.of(why.english()),
-        why);
+        Optional.of(why));
   }
 
   private List<String> people(GatePolicy policy, String requester) {

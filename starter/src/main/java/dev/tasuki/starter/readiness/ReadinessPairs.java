@@ -133,8 +133,7 @@ final class ReadinessPairs {
             .of(runbook, target, ReadinessSettings.REQUESTER, Template::text);
     gates.stream()
         .filter(gate -> !gate.target().contains("${"))
-        .filter(gate -> gate.nobody().isPresent())
-        .map(gate -> gate.nobodyText())
+        .flatMap(gate -> gate.nobodyText().stream())
         .forEach(why -> found.add(ErrorText.of(RunbookError.CONFIGURATION_INVALID, why, language)));
     // A group may stand anywhere: in a gate, a form, or the input of an action.
     String named = Json.write(List.of(runbook, gates, target));

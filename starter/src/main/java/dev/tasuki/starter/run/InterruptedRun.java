@@ -62,7 +62,6 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
         change.approvedBy(),
         change.at(),
         change.cleanUp(),
-        change.effects(),
         change.effectTexts(),
         change.tries().stream()
             .map(it ->
@@ -111,11 +110,10 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
         step.title(),
         step.action(),
         state,
-        detail.english(),
+        detail,
         step.attempts(),
         step.started(),
         step.ended().or(() -> step.started().map(_ -> at)),
-        detail,
         step.link(),
         step.omitted().filter(_ -> !journal.changed().contains(step.path())));
   }

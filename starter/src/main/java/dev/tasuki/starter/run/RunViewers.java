@@ -221,7 +221,7 @@ public final class RunViewers {
         one ->
             visible.test(one.run())
                 ? Json.read(text(visible, Json.write(one)), Standing.class)
-                : new Standing(HIDDEN, HIDDEN, one.since(), "", Text.EMPTY);
+                : new Standing(HIDDEN, HIDDEN, one.since(), Text.EMPTY);
     return all.stream()
         .map(lock ->
             new LockSummary(

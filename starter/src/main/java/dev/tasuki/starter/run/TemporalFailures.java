@@ -3,7 +3,6 @@ package dev.tasuki.starter.run;
 import com.google.common.base.Throwables;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.runs.view.EarlierViews;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -94,11 +93,10 @@ public final class TemporalFailures {
     for (Throwable at = failure; at != null; at = at.getCause()) {
       Optional<Text> carried = carried(at);
       if (carried.isPresent()) {
-        return Text.beside(line, carried.get().oneLine().cut(LONGEST));
+        return carried.get().oneLine().cut(LONGEST).withEnglish(line);
       }
     }
-    // Only a failure from a history can be of an earlier release.
-    return failure instanceof ApplicationFailure ? Text.unkeyed(line) : Text.literal(line);
+    return Text.literal(line);
   }
 
   /**
@@ -138,9 +136,7 @@ public final class TemporalFailures {
     if (!matcher.matches()) {
       return Optional.empty();
     }
-    Text sent =
-        refused.getDetails().getSize() == 0 ? Text.EMPTY : refused.getDetails().get(Text.class);
-    Text why = EarlierViews.refusal(Text.beside(matcher.group(2), sent));
+    Text why = carried(refused).orElse(Text.EMPTY).withEnglish(matcher.group(2));
     return RunbookError.byId(matcher.group(1)).map(error -> new RunbookException(error, why));
   }
 

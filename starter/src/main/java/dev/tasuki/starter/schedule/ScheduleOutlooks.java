@@ -33,7 +33,7 @@ record ScheduleOutlooks(BiFunction<RunStart, Instant, Forecast> forecasts, Insta
             || (forecast.kind() == Kind.COVERED && blocked.isPresent());
     return says.english().isEmpty()
         ? Optional.empty()
-        : Optional.of(new Outlook(needsAttention, says.english(), says));
+        : Optional.of(new Outlook(needsAttention, says));
   }
 
   /** A run that is merely under way is expected to end in time. */

@@ -148,11 +148,10 @@ public final class Schedules {
         one.when().cron(),
         one.when().zone(),
         state,
-        note.english(),
+        note,
         one.times().next(now).filter(_ -> state == State.ACTIVE),
         there.getInfo().getOverlapSkipped(),
         there.getInfo().getMissedCatchupWindow(),
-        note,
         log.results(),
         log.lastSuccess(),
         log.problems().latest(),
@@ -190,7 +189,7 @@ public final class Schedules {
       }
       String reason = Bounded.whole("reason", request.reason(), 400);
       if (!request.paused() && request.seen().isPresent()) {
-        String note = summary(one, outlooks()).note();
+        String note = summary(one, outlooks()).noteText().english();
         if (!note.isEmpty() && !note.equals(request.seen().get())) {
           throw new RunbookException(
               RunbookError.QUESTION_CHANGED, Text.of("pause.not-as-seen", note));

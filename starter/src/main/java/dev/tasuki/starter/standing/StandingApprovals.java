@@ -491,7 +491,6 @@ public final class StandingApprovals implements StandingService {
         terms.runbook(),
         terms.target(),
         status.state(),
-        says.english(),
         says,
         approval.revision(),
         shownDigest(approval),

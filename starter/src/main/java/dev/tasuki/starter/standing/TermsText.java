@@ -60,7 +60,7 @@ record TermsText(
             covered(CLEANUP),
             section(Text.of("standing.section.asks"), gated(false).filter(it -> !it.unwinding())),
             StandingView.Section.of(Text.of("standing.section.fixed"), fixed()))
-        .filter(section -> !section.lines().isEmpty())
+        .filter(section -> !section.lineTexts().isEmpty())
         .toList();
   }
 

@@ -119,18 +119,17 @@ final class AskedCardLayoutsTest {
       new OpenForm(
           "form-id",
           1,
-          "Which nodes?",
+          Text.literal("Which nodes?"),
           List.of("@network"),
           List.of(),
           List.of(),
           ASKED,
-          Optional.of(ASKED.plusSeconds(60)),
-          Text.EMPTY);
+          Optional.of(ASKED.plusSeconds(60)));
   private static final HeldStep HELD =
       new HeldStep(
           "held-id",
           1,
-          "the answer was lost",
+          Text.literal("the answer was lost"),
           "TSK408",
           true,
           List.of(WayOn.RETRY),
@@ -139,8 +138,7 @@ final class AskedCardLayoutsTest {
           new TreeMap<>(),
           List.of(),
           List.of(),
-          false,
-          Text.EMPTY);
+          false);
 
   private static CoveredStep change(
       String path, String action, String risk, String effect, String undo) {
@@ -150,11 +148,9 @@ final class AskedCardLayoutsTest {
         Risk.ofWord(risk),
         new TreeMap<>(),
         new TreeMap<>(),
-        List.of(effect),
-        undo,
-        Fidelity.FULL,
-        List.of(),
-        Text.EMPTY);
+        List.of(Text.literal(effect)),
+        Text.literal(undo),
+        Fidelity.FULL);
   }
 
   private static RunView waitingFor(String field, Object what) {
@@ -209,11 +205,9 @@ final class AskedCardLayoutsTest {
             Risk.DISRUPTIVE,
             new TreeMap<>(),
             new TreeMap<>(),
-            Text.inEnglish(effects),
-            "uncordon",
-            Fidelity.FULL,
             effects,
-            Text.EMPTY);
+            Text.literal("uncordon"),
+            Fidelity.FULL);
     RunView run = waitingFor("questions", REQUEST.covering(List.of(drain), List.of(), List.of()));
 
     forUsers(run, language)
@@ -385,11 +379,9 @@ final class AskedCardLayoutsTest {
                             "deploy (sudo root)",
                             "details",
                             "directory: /srv")),
-                    List.of("runs a script"),
-                    "none",
-                    Fidelity.NONE,
-                    List.of(),
-                    Text.EMPTY))
+                    List.of(Text.literal("runs a script")),
+                    Text.literal("none"),
+                    Fidelity.NONE))
             .toList();
     BoundPart file = BoundPart.named(BoundPart.FILE, "hosts:pay", "none");
     CleanupStep undo =

@@ -10,11 +10,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.type.TypeFactory;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.json.LeavesOutEmpty;
 import dev.tasuki.values.message.BothLanguages;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -117,9 +119,14 @@ final class RecordSchemas {
     ObjectNode fields = Json.mapper().createObjectNode();
     List<String> always = new ArrayList<>();
     for (BeanPropertyDefinition field : fieldsOf(type)) {
+      WithEnglish english = field.getAccessor().getAnnotation(WithEnglish.class);
+      if (english != null) {
+        fields.set(
+            english.value(), english(field, schema.path("properties").path(english.value())));
+      }
       fields.set(field.getName(), field(field, schema));
       if (isAlwaysWritten(field, type)) {
-        always.add(field.getName());
+        always.add(english == null ? field.getName() : english.value());
       }
     }
     if (schema.get("required") instanceof ArrayNode required) {
@@ -161,6 +168,16 @@ final class RecordSchemas {
     return clickId && field.getRawPrimaryType() == String.class
         ? written.deepCopy()
         : use(field.getPrimaryType(), written);
+  }
+
+  /** The field that has the English of a text, or of a list of them. */
+  private static ObjectNode english(BeanPropertyDefinition text, JsonNode written) {
+    TypeFactory types = Json.mapper().getTypeFactory();
+    return use(
+        text.getRawPrimaryType() == List.class
+            ? types.constructCollectionType(List.class, String.class)
+            : types.constructType(String.class),
+        written);
   }
 
   /** Written fields keep their order, and new ones come last. */

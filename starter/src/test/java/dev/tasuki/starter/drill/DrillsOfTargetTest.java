@@ -120,7 +120,7 @@ class DrillsOfTargetTest {
             "restored back",
             "undo made-0");
     assertThat(drill.over()).isTrue();
-    assertThat(drill.left()).containsExactly("made-0 stands");
+    assertThat(Text.inEnglish(drill.leftTexts())).containsExactly("made-0 stands");
     play("one");
     assertThat(after(20)).containsExactly(drill);
   }

@@ -116,15 +116,7 @@ class FailureRowsTest {
                 false,
                 Optional.empty()),
             new RunProgress(
-                state,
-                run.ended(),
-                "",
-                "Looked.",
-                List.of(),
-                Text.EMPTY,
-                Text.EMPTY,
-                List.of(),
-                List.of()),
+                state, run.ended(), Text.EMPTY, Text.literal("Looked."), List.of(), List.of()),
             OpenItems.NONE,
             List.of(),
             List.of(),
@@ -337,8 +329,7 @@ class FailureRowsTest {
             List.of(),
             Optional.empty(),
             List.of(),
-            Optional.empty(),
-            Text.EMPTY);
+            Optional.empty());
     PlanAnswer.Change change =
         new PlanAnswer.Change(
             "drain",
@@ -346,7 +337,6 @@ class FailureRowsTest {
             "kubernetes.drain-node",
             risk,
             Optional.of("Go?").filter(_ -> gated),
-            "",
             Text.EMPTY,
             List.of(),
             List.of(),

@@ -60,7 +60,7 @@ class BranchNoticesTest {
       starters.forEach(starter -> starter.tell(state));
     }
     assertThat(posted.values())
-        .map(Notice::why)
+        .map(one -> one.whyText().english())
         .containsExactly("a typo", "In force: c3 of acme/runbooks:main");
   }
 

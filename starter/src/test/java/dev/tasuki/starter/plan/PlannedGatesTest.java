@@ -61,14 +61,14 @@ final class PlannedGatesTest {
     assertThat(gate.approvals()).containsExactly(List.of("@sre", "@dba"), List.of("@sre", "@dba"));
     assertThat(gate.people()).containsExactly("ben", "taro");
     assertThat(gate.expires()).isEqualTo(Optional.of(Duration.ofMinutes(30)));
-    assertThat(gate.nobody()).isEmpty();
+    assertThat(gate.nobodyText()).isEmpty();
     assertThat(gate.target()).isEqualTo("prod-a");
   }
 
   @Test
   void whereNobodyMayPassThePlanSaysWhy() throws IOException {
     PlannedGate gate = first("policy:\n  gates:\n    - { risks: [read], approvers: [\"@sre\"] }\n");
-    assertThat(gate.nobody().orElseThrow()).contains("no rule fits");
+    assertThat(gate.nobodyText().orElseThrow().english()).contains("no rule fits");
     assertThat(gate.approvals()).isEmpty();
   }
 

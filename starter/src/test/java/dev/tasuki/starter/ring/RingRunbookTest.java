@@ -24,7 +24,8 @@ import dev.tasuki.starter.library.RunbookSnapshot;
 import dev.tasuki.starter.library.StartableRunbook;
 import dev.tasuki.starter.plan.PlannedGates;
 import dev.tasuki.starter.run.ConfiguredTargets;
-import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -247,12 +248,11 @@ final class RingRunbookTest {
           eks-upgrade         | early | version       | has 0 targets of the kind "cluster"     | リング「early」
           """)
   void whatDoesNotFitStartsNothing(String id, String ring, String name, String en, String ja) {
-    String message =
-        String.valueOf(
-            catchThrowable(() -> over(english, id, ring, Map.of(name, "x"), Mode.EXECUTE))
-                .getMessage());
-    assertThat(message).contains(en);
-    assertThat(Sentences.in(message, Locale.JAPANESE)).contains(ja);
+    Text message =
+        CauseText.message(
+            catchThrowable(() -> over(english, id, ring, Map.of(name, "x"), Mode.EXECUTE)));
+    assertThat(message.english()).contains(en);
+    assertThat(message.in(Locale.JAPANESE)).contains(ja);
   }
 
   @Test

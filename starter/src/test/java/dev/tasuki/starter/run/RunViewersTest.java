@@ -99,11 +99,11 @@ final class RunViewersTest {
   @Test
   void whatTheHolderOfALockWaitsForNamesNoHiddenRun() {
     Standing holder =
-        new Standing(OWN, "node-replace", Instant.EPOCH, "held by " + OTHER, Text.EMPTY);
+        new Standing(OWN, "node-replace", Instant.EPOCH, Text.literal("held by " + OTHER));
     LockSummary lock =
         new LockSummary("prod-a/n1", Optional.of(holder), List.of(), List.of(), Optional.empty());
     assertThat(viewers.locks(DAI, List.of(lock)).getFirst().holder())
-        .map(Standing::now)
+        .map(one -> one.nowText().english())
         .hasValue("held by -");
   }
 
@@ -133,11 +133,8 @@ final class RunViewersTest {
             new RunProgress(
                 RunState.WAITING,
                 Optional.empty(),
-                "",
-                "held by " + OTHER,
-                List.of(),
                 Text.EMPTY,
-                Text.EMPTY,
+                Text.literal("held by " + OTHER),
                 List.of(),
                 List.of()),
             new OpenItems(List.of(), List.of(), List.of(), List.of(lock)),

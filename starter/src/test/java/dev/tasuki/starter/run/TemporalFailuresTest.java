@@ -16,13 +16,25 @@ import org.junit.jupiter.api.Test;
 
 final class TemporalFailuresTest {
   @Test
-  void anOutageThatFailsATaskKeepsItsKeyInTheHistoryAndThatOfAReleaseIsMatched() {
+  void anOutageThatFailsATaskKeepsItsKeyInTheHistoryAndThatOfAReleaseItsEnglish() {
     Text why = Text.of("payload.unknown-key", "k1");
     String message = RunbookError.PAYLOAD_UNREACHABLE.id() + ": " + why;
     Error outage = new Error(message, new RunbookException(RunbookError.PAYLOAD_UNREACHABLE, why));
 
     assertThat(readFromAHistory(new IllegalStateException("task", outage))).isEqualTo(why);
-    assertThat(readFromAHistory(new Error(message))).isEqualTo(Text.unkeyed(why.english()));
+    assertThat(readFromAHistory(new Error(message))).isEqualTo(Text.literal(why.english()));
+  }
+
+  @Test
+  void anErrorThatNothingHasMappedKeepsItsKeyToo() {
+    Text why = Text.of("payload.unknown-key", "k1");
+    DataConverter data = TasukiData.converter();
+
+    RuntimeException read =
+        data.failureToException(
+            data.exceptionToFailure(new RunbookException(RunbookError.PAYLOAD_UNREACHABLE, why)));
+
+    assertThat(TemporalFailures.text(read)).isEqualTo(why);
   }
 
   private static Text readFromAHistory(Throwable thrown) {

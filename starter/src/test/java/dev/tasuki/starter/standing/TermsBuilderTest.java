@@ -102,7 +102,7 @@ final class TermsBuilderTest {
     TermsText text = text("\"parameters\": {\"days\": \"10..20\"}");
     assertThat(text.scripts()).singleElement().asString().contains("-delete");
     assertThat(text.sections())
-        .map(it -> it.title() + ": " + it.lines().getFirst())
+        .map(it -> it.titleText().english() + ": " + Text.inEnglish(it.lineTexts()).getFirst())
         .anyMatch(
             it -> it.matches(".*cannot be undone: Delete old files .*host=app-1.*script=#1.*"))
         .anyMatch(it -> it.contains("It would cover no run"));
@@ -112,7 +112,7 @@ final class TermsBuilderTest {
   void approversReadWhenTheScheduleStartsItsRuns() throws IOException {
     runbook = runbook.replace("0 3 1 7 *", "30 2 * * *").replace("UTC", "Asia/Tokyo");
 
-    assertThat(text("").sections().getFirst().lines())
+    assertThat(Text.inEnglish(text("").sections().getFirst().lineTexts()))
         .containsExactly(
             "The schedule \"30 2 * * *\" starts the run, for example at 2027-01-02 02:30 Asia/Tokyo.");
   }

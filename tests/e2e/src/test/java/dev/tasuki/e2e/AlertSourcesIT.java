@@ -222,7 +222,8 @@ final class AlertSourcesIT {
     String alarm = body("cloudwatch", "cloudwatch-twice");
     String route = sandbox.starterUrl() + "/alerts/topic";
     senders.publish("foreign", "http", route, alarm);
-    assertThat(awaitListed("integration=topic").message()).contains("not among the topics");
+    assertThat(awaitListed("integration=topic").messageText().english())
+        .contains("not among the topics");
     senders.publish("alarms", "http", route, alarm);
     String run = awaitListed("integration=topic&outcome=started").what().run();
     senders.enqueue("no alert");

@@ -157,30 +157,16 @@ final class ArchitectureTest {
 
   /** These read what earlier releases stored without a key. New data has keys, so add no class. */
   @Test
-  void onlyReadersOfStoredEnglishTranslateItByMatching() {
-    Pattern matching =
-        Pattern.compile(
-            "[.](Text.unkeyed|Text.ofPinnedContract|Sentences[.]|RunbookException.<init>.*String)");
+  void onlyReadersOfStoredEnglishMakeATextWithoutAKey() {
+    Pattern keyless = Pattern.compile("[.](Text.unkeyed|RunbookException.<init>.*String)");
     assertThat(
             MAIN.stream()
                 .flatMap(type -> type.getAccessesFromSelf().stream())
-                .filter(call -> matching.matcher(call.getTarget().getFullName()).find())
+                .filter(call -> keyless.matcher(call.getTarget().getFullName()).find())
                 .filter(call -> !call.getOriginOwner().equals(call.getTargetOwner()))
                 .map(call -> call.getOriginOwner().getSimpleName())
                 .distinct())
-        .containsExactlyInAnyOrder(
-            "ClosedApprovalRequest",
-            "EarlierViews",
-            "ErrorText",
-            "IncidentLanes",
-            "Pause",
-            "RefusalLines",
-            "RunbookWorkflow",
-            "Signatures",
-            "StepTree",
-            "TemporalFailures",
-            "Text",
-            "TextForm");
+        .containsExactlyInAnyOrder("IncidentLanes", "IncidentRun", "Signatures");
   }
 
   /** Code that reads the shipped catalogue does not see a team's plug-ins and workflows. */

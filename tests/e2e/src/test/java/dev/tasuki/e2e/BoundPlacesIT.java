@@ -19,6 +19,7 @@ import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ResourceText;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -184,7 +185,10 @@ final class BoundPlacesIT {
             Json.digestOfText("echo back >>/srv/ran"));
     web.write("/srv/purge.sh", "echo edited >>/srv/ran; exit 1");
     runs.approve(run);
-    assertThat(askedAgain(run).differences()).singleElement().asString().contains("/srv/purge.sh");
+    assertThat(Text.inEnglish(askedAgain(run).differenceTexts()))
+        .singleElement()
+        .asString()
+        .contains("/srv/purge.sh");
     assertThat(web.read("/srv/ran")).isEmpty();
 
     runs.approve(run);

@@ -84,7 +84,7 @@ final class DrillIT {
             .doesNotContain("tasuki: ");
       }
       DrillProgress over = await(sandbox, DrillProgress::over);
-      assertThat(over.left()).isEmpty();
+      assertThat(Text.inEnglish(over.leftTexts())).isEmpty();
       assertThat(cordoned(sandbox, node)).isFalse();
       assertThat(over.score().orElseThrow().items())
           .contains(new DrillScore.Item("severity", 10, 10), new DrillScore.Item("news", 15, 15));
@@ -205,7 +205,7 @@ final class DrillIT {
     DrillProgress over = await(sandbox, DrillProgress::over);
     assertThat(over.ending())
         .contains(new DrillProgress.Ending(DrillProgress.Why.ABORTED, Text.literal("hanako")));
-    assertThat(over.left()).isEmpty();
+    assertThat(Text.inEnglish(over.leftTexts())).isEmpty();
     assertThat(sandbox.aws().call("logs:DescribeLogStreams", group).path("logStreams")).isEmpty();
   }
 
@@ -244,7 +244,8 @@ final class DrillIT {
     assertThat(view.runs())
         .filteredOn(run -> run.runbook().equals("node-replace"))
         .singleElement()
-        .satisfies(run -> assertThat(run.mode() + " " + run.now()).contains("diagnose done", node));
+        .satisfies(run ->
+            assertThat(run.mode() + " " + run.nowText().english()).contains("diagnose done", node));
     sandbox.kubernetes().nodeReady(node, true);
   }
 

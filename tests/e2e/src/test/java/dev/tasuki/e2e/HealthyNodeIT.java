@@ -9,6 +9,7 @@ import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.testing.SampleAlert;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
@@ -76,7 +77,7 @@ final class HealthyNodeIT {
             run,
             "asks again",
             view -> view.open().approvals().stream().anyMatch(q -> q.revision() > before));
-    assertThat(asked.open().approvals().getFirst().differences())
+    assertThat(Text.inEnglish(asked.open().approvals().getFirst().differenceTexts()))
         .singleElement()
         .asString()
         .startsWith("the alert KubeNodeNotReady is resolved since ");

@@ -11,6 +11,7 @@ import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -46,7 +47,7 @@ final class LocksIT {
     assertThat(waits.open().locks().getFirst().holder()).contains(holder);
     LockSummary lock = lock(sandbox, key).orElseThrow();
     assertThat(lock.holder().orElseThrow().run()).isEqualTo(holder);
-    assertThat(lock.holder().orElseThrow().now()).contains("waits for");
+    assertThat(lock.holder().orElseThrow().nowText().english()).contains("waits for");
     assertThat(lock.queue()).extracting(LockSummary.Standing::run).containsExactly(waiter);
     assertThat(
             Await.until(
@@ -68,7 +69,9 @@ final class LocksIT {
     second.abort(waiter);
     RunView again = first.awaitApprovalRequest(holder);
     assertThat(again.open().approvals().getFirst().revision()).isEqualTo(2);
-    assertThat(String.join("\n", again.open().approvals().getFirst().differences()))
+    assertThat(
+            String.join(
+                "\n", Text.inEnglish(again.open().approvals().getFirst().differenceTexts())))
         .contains("taken");
     first.abort(holder);
     var _ = first.awaitEnd(holder);

@@ -97,7 +97,7 @@ final class ManyLocksIT {
 
   private static boolean allAskAResponder(Sandbox sandbox) {
     return measures(sandbox, DemoPerson.HANAKO).stream()
-            .filter(it -> it.state().equals("waiting") && it.now().contains("Do it."))
+            .filter(it -> it.state().equals("waiting") && it.nowText().english().contains("Do it."))
             .count()
         == LOCKS;
   }

@@ -183,7 +183,7 @@ final class McpServerIT {
     String fixes = "/api/v1/runs/" + diagnosis + "/fixes/";
     String leftOut = "in tasuki.yml leaves it out";
     assertThat(watch.awaitEnd(diagnosis).results().unavailable())
-        .anyMatch(it -> it.reason().contains(leftOut));
+        .anyMatch(it -> it.reasonText().english().contains(leftOut));
     assertThat(sandbox.api().post(fixes + 1, taro, "{}").body()).contains(leftOut);
     var _ =
         UnattendedSandbox.await(

@@ -12,6 +12,7 @@ import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -62,7 +63,7 @@ public record StandingApi(Sandbox sandbox) {
             .await(
                 run, "asks or ends", it -> it.state().ended() || !it.open().approvals().isEmpty());
     assertThat(view.open().approvals()).as("%s", view).hasSize(1);
-    return String.join(" ", view.open().approvals().getFirst().differences());
+    return String.join(" ", Text.inEnglish(view.open().approvals().getFirst().differenceTexts()));
   }
 
   /** Waits for a run of this runbook that is not among the known ones. */

@@ -112,7 +112,7 @@ final class TriageDiagnosesIT {
   @Test
   void aDiagnosisWhoseObjectIsMissingEndsWithTheCauseAndBlocksNothing() {
     IncidentRun dns = run("cluster-dns-recover", it -> !it.open() || !it.waits().isEmpty());
-    assertThat(dns.now())
+    assertThat(dns.nowText().english())
         .startsWith("failed: The diagnosis could not be finished")
         .contains("coredns");
     assertThat(incident().obstacles()).noneMatch(it -> it.run().equals(dns.id()));

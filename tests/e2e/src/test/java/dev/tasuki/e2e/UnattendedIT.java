@@ -370,7 +370,7 @@ final class UnattendedIT {
                 .atZone(ZoneId.of("Europe/Berlin"))
                 .getHour())
         .isEqualTo(4);
-    assertThat(here.in("Europe/Berlin").note()).isEqualTo("moving");
+    assertThat(here.in("Europe/Berlin").noteText().english()).isEqualTo("moving");
     assertThat(here.in("Etc/GMT").state()).isEqualTo(State.PAUSED);
     assertThat(
             ((ScheduleActionStartWorkflow)

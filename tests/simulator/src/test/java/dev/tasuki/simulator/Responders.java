@@ -191,7 +191,10 @@ final class Responders {
     StepId step = new StepId(run.workflowId(), form.path());
     if (form.checklist().isEmpty()) {
       scene.statements.doByHand(
-          step, "people.task", form.text().substring(form.text().length() - 1), "");
+          step,
+          "people.task",
+          form.promptText().english().substring(form.promptText().english().length() - 1),
+          "");
     }
     AnswerRecord answer =
         new AnswerRecord(

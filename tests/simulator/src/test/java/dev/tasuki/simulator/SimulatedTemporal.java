@@ -146,7 +146,8 @@ final class SimulatedTemporal implements Engine {
   }
 
   void ended(SimulatedExecution run, RunOutcome outcome) {
-    scene.say("%s ends as %s: %s", run.id(), outcome.outcome().word(), outcome.message());
+    scene.say(
+        "%s ends as %s: %s", run.id(), outcome.outcome().word(), outcome.messageText().english());
     advanced = scene.now();
     Awaited by = awaited.get(run.id());
     if (by != null) {

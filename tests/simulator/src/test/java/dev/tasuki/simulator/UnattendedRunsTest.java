@@ -2,6 +2,7 @@ package dev.tasuki.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +67,10 @@ final class UnattendedRunsTest {
   /** Each gate that has asked, with its reasons. */
   private static List<String> asked(Play play) {
     return play.scene().statements.approvals.stream()
-        .map(it -> it.request().gate() + ": " + String.join(" ", it.request().differences()))
+        .map(it ->
+            it.request().gate()
+                + ": "
+                + String.join(" ", Text.inEnglish(it.request().differenceTexts())))
         .distinct()
         .toList();
   }

@@ -174,7 +174,7 @@ public final class IncidentsOfRuns implements IncidentAccess {
               refused.getDetails().getSize() == 0
                   ? Text.EMPTY
                   : refused.getDetails().get(Text.class);
-          return new RunbookException(code.get(), Text.beside(said.group(2), sent));
+          return new RunbookException(code.get(), sent.withEnglish(said.group(2)));
         }
       }
     }

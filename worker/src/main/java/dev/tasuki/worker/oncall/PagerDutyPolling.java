@@ -100,10 +100,7 @@ final class PagerDutyPolling implements AutoCloseable {
       return new PagerShifts(
           schedule.id(),
           before.map(PagerShifts::entries).orElse(List.of()),
-          before
-              .filter(last -> last.failure().isPresent())
-              .map(PagerShifts::failureText)
-              .or(() -> Optional.of(why)));
+          before.flatMap(PagerShifts::failureText).or(() -> Optional.of(why)));
     }
   }
 

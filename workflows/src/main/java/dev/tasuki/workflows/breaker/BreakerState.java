@@ -2,8 +2,8 @@ package dev.tasuki.workflows.breaker;
 
 import dev.tasuki.runs.breaker.Breaker;
 import dev.tasuki.runs.breaker.StormBoard;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.util.List;
 
 /**
@@ -24,9 +24,5 @@ public record BreakerState(StormBoard board, List<Breaker> untold, List<Closed> 
   }
 
   /** An order that was carried out. */
-  public record Closed(String clickId, String person, String message, @Beside Text messageText) {
-    public Closed {
-      messageText = Text.beside(message, messageText);
-    }
-  }
+  public record Closed(String clickId, String person, @WithEnglish("message") Text messageText) {}
 }

@@ -204,7 +204,7 @@ public final class BreakersOfTarget implements BreakerWorkflow {
     board = board.closed(order.runbook());
     untold.removeIf(breaker -> breaker.runbook().equals(order.runbook()));
     Text message = Text.of("breaker.closed", order.runbook(), order.target());
-    closed.add(new Closed(order.clickId(), order.person().name(), message.english(), message));
+    closed.add(new Closed(order.clickId(), order.person().name(), message));
     if (closed.size() > CLICKS) {
       closed.removeFirst();
     }

@@ -46,9 +46,10 @@ public final class InWorkflow {
 
   /** What an activity said of its failure. */
   public static Text message(ApplicationFailure reported) {
-    return Text.beside(
-        String.valueOf(reported.getOriginalMessage()),
-        said(reported).map(FailureDetails::messageText).orElse(null));
+    return said(reported)
+        .map(FailureDetails::messageText)
+        .orElse(Text.EMPTY)
+        .withEnglish(String.valueOf(reported.getOriginalMessage()));
   }
 
   public static Optional<FailureDetails> said(ApplicationFailure reported) {

@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.history;
 
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.FailureDetails;
 import io.temporal.activity.Activity;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.api.common.v1.Payloads;
@@ -70,7 +71,8 @@ final class ActivityData extends ProvenData {
     } catch (RunbookException e) {
       throw e.error().category().passing()
           ? e
-          : ApplicationFailure.newNonRetryableFailure(e.getMessage(), e.error().id());
+          : ApplicationFailure.newNonRetryableFailure(
+              e.getMessage(), e.error().id(), FailureDetails.of(e.error(), e.text()));
     }
   }
 

@@ -46,7 +46,7 @@ final class SignalProofs extends WorkerInterceptorBase {
   private Header proven(
       Header header, String workflow, String name, Object @Nullable [] arguments) {
     List<String> texts =
-        Stream.ofNullable(arguments).flatMap(Arrays::stream).map(Json::write).toList();
+        Stream.ofNullable(arguments).flatMap(Arrays::stream).map(Json::stored).toList();
     Map<String, Payload> values = new TreeMap<>(header.getValues());
     // Workflow.randomUUID would shift the ids of activities in histories that are there.
     values.put(

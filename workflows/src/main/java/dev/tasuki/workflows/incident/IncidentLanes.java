@@ -219,7 +219,7 @@ final class IncidentLanes {
       Text why =
           origin.version() < IncidentOrigin.KEYED_FAILURES
               ? Text.unkeyed(english)
-              : Text.beside(english, text(e));
+              : text(e).withEnglish(english);
       told = new IncidentTold(List.of(), List.of(why), Optional.empty());
     }
     machine.told(notice, told, now());

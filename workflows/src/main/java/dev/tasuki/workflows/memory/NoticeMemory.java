@@ -54,7 +54,10 @@ public final class NoticeMemory implements MemoryWorkflow {
                       notice));
     } catch (ActivityFailure e) {
       Workflow.getLogger(NoticeMemory.class)
-          .warn("The chat message could not be sent: {} ({})", notice.why(), e.getMessage());
+          .warn(
+              "The chat message could not be sent: {} ({})",
+              notice.whyText().english(),
+              e.getMessage());
     }
   }
 

@@ -167,7 +167,7 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
   }
 
   private Answer counted(String click, Person person, Text message) {
-    told.add(new Told(click, person.name(), message.english(), message));
+    told.add(new Told(click, person.name(), message));
     if (told.size() > CLICKS) {
       told.removeFirst();
     }

@@ -3,8 +3,8 @@ package dev.tasuki.workflows.pause;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signed.Person;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,11 +42,7 @@ public record SwitchesState(
   }
 
   /** What was said to one click of one person. */
-  public record Told(String clickId, String person, String message, @Beside Text messageText) {
-    public Told {
-      messageText = Text.beside(message, messageText);
-    }
-
+  public record Told(String clickId, String person, @WithEnglish("message") Text messageText) {
     boolean to(String click, Person who) {
       return clickId.equals(click) && person.equals(who.name());
     }

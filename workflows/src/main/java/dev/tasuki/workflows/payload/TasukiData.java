@@ -1,7 +1,10 @@
 package dev.tasuki.workflows.payload;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.ByteString;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.json.Json;
@@ -11,7 +14,9 @@ import io.temporal.api.common.v1.Payload;
 import io.temporal.api.failure.v1.Failure;
 import io.temporal.common.converter.CodecDataConverter;
 import io.temporal.common.converter.DataConverter;
+import io.temporal.common.converter.DataConverterException;
 import io.temporal.common.converter.DefaultDataConverter;
+import io.temporal.common.converter.EncodingKeys;
 import io.temporal.common.converter.FailureConverter;
 import io.temporal.common.converter.JacksonJsonPayloadConverter;
 import io.temporal.failure.DefaultFailureConverter;
@@ -96,10 +101,21 @@ public final class TasukiData {
 
     @Override
     public Optional<Payload> toData(Object value) {
-      Optional<Payload> data = WorkflowUnsafe.deadlockDetectorOff(() -> super.toData(value));
-      return value instanceof RunView || value instanceof SwitchesState
-          ? data.map(ClaimCheck::whole)
-          : data;
+      Payload data = WorkflowUnsafe.deadlockDetectorOff(() -> stored(value));
+      boolean whole = value instanceof RunView || value instanceof SwitchesState;
+      return Optional.of(whole ? ClaimCheck.whole(data) : data);
+    }
+
+    private Payload stored(Object value) {
+      try {
+        return Payload.newBuilder()
+            .putMetadata(
+                EncodingKeys.METADATA_ENCODING_KEY, ByteString.copyFromUtf8(getEncodingType()))
+            .setData(ByteString.copyFrom(Json.storing().writeValueAsBytes(value)))
+            .build();
+      } catch (JsonProcessingException e) {
+        throw new DataConverterException(e);
+      }
     }
 
     @Override
@@ -123,20 +139,20 @@ public final class TasukiData {
     }
 
     /**
-     * An outage that fails a workflow task is the cause of an {@link Error}. Its text becomes the
-     * detail of that cause.
+     * An error of Tasuki that nothing has mapped, such as an outage of the payload store, keeps its
+     * text as its detail, also where it is a cause.
      */
     private static Failure withText(Failure failure, Throwable thrown, DataConverter data) {
+      Failure.Builder explained = failure.toBuilder();
+      if (thrown instanceof RunbookException ours) {
+        data.toPayloads(FailureDetails.of(ours.error(), ours.text().oneLine().cut(LONGEST)))
+            .ifPresent(explained.getApplicationFailureInfoBuilder()::setDetails);
+      }
       Throwable cause = thrown.getCause();
-      if (cause == null || !failure.hasCause()) {
-        return failure;
+      if (cause != null && failure.hasCause()) {
+        explained.setCause(withText(failure.getCause(), cause, data));
       }
-      Failure.Builder inner = withText(failure.getCause(), cause, data).toBuilder();
-      if (thrown instanceof Error && cause instanceof RunbookException outage) {
-        data.toPayloads(outage.text().oneLine().cut(LONGEST))
-            .ifPresent(inner.getApplicationFailureInfoBuilder()::setDetails);
-      }
-      return failure.toBuilder().setCause(inner).build();
+      return explained.build();
     }
 
     @Override

@@ -43,8 +43,7 @@ public record Carried(
     if (!memory.isCarriedPacked()) {
       return new Carried(memory, lineage, messages);
     }
-    List<String> pieces =
-        Splitter.fixedLength(LONGEST_PIECE).splitToList(PackedJson.pack(PackedJson.json(memory)));
+    List<String> pieces = Splitter.fixedLength(LONGEST_PIECE).splitToList(PackedJson.of(memory));
     return new Carried(
         memory.onlyRules(),
         lineage,

@@ -94,6 +94,7 @@ final class Continuations {
     return true;
   }
 
+  /** Weighs the English of texts too, as the histories of earlier releases require. */
   private boolean isHeavy(RunMemory memory) {
     if (!memory.isCarriedPacked()) {
       return WorkflowUnsafe.deadlockDetectorOff(() -> Json.write(memory).length() > LIGHT);

@@ -4,8 +4,8 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.json.PackedJson;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import dev.tasuki.workflows.payload.TasukiData;
 import java.util.Collections;
@@ -27,10 +27,9 @@ import java.util.TreeMap;
  */
 public record RunOutcome(
     RunState outcome,
-    String message,
+    @WithEnglish(value = "message", stored = true) Text messageText,
     SortedMap<String, Object> outputs,
     List<String> left,
-    @Beside Text messageText,
     Optional<Alterations> altered,
     Optional<String> caveat,
     Optional<Text> doubt,
@@ -42,7 +41,6 @@ public record RunOutcome(
   private static final int LONGEST_OBJECTS = 16_000;
 
   public RunOutcome {
-    messageText = Text.beside(message, messageText);
     outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
     left = List.copyOf(left);
   }
@@ -51,10 +49,9 @@ public record RunOutcome(
   public RunOutcome(RunState outcome, Text message) {
     this(
         outcome,
-        message.english(),
+        message,
         new TreeMap<>(),
         List.of(),
-        message,
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
@@ -65,10 +62,9 @@ public record RunOutcome(
   public static RunOutcome of(RunOrder.Finish finish) {
     return new RunOutcome(
         finish.outcome(),
-        finish.message().english(),
+        finish.message(),
         finish.outputs(),
         finish.left(),
-        finish.message(),
         finish.alteredOutputs().ifAny(),
         finish.caveat(),
         finish.doubt(),
@@ -80,15 +76,14 @@ public record RunOutcome(
     if (folded.leftOut().isEmpty() || !TasukiData.fitsWhole(folded)) {
       return this;
     }
-    String packed = PackedJson.pack(PackedJson.json(folded));
+    String packed = PackedJson.of(folded);
     return packed.length() > LONGEST_VIEW
         ? this
         : new RunOutcome(
             outcome,
-            message,
+            messageText,
             outputs,
             left,
-            messageText,
             altered,
             caveat,
             doubt,
@@ -98,10 +93,9 @@ public record RunOutcome(
 
   RunOutcome withObjects(List<String> names) {
     Optional<String> packed =
-        Optional.of(PackedJson.pack(PackedJson.json(names)))
-            .filter(it -> it.length() <= LONGEST_OBJECTS);
+        Optional.of(PackedJson.of(names)).filter(it -> it.length() <= LONGEST_OBJECTS);
     return new RunOutcome(
-        outcome, message, outputs, left, messageText, altered, caveat, doubt, packedView, packed);
+        outcome, messageText, outputs, left, altered, caveat, doubt, packedView, packed);
   }
 
   /** The names of the run's hosts and objects, if it has left them. */

@@ -183,7 +183,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
 
   /** What a worker does once before it polls: the first expression costs too long for a task. */
   public static void warmUp() {
-    var _ = Text.of("undo.none-because", Text.unkeyed("Denied.")).in(Locale.JAPANESE);
+    var _ = Text.of("undo.none-because", Text.ofContract("Denied.")).in(Locale.JAPANESE);
     Expressions.test(
         new Expression("[1, 2].all(n, n < 3) && \"a\".matches(\"[a-z]\")"),
         new Bindings(new TreeMap<>()));
@@ -209,7 +209,8 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     }
     RunOutcome end = WorkflowUnsafe.deadlockDetectorOff(this::ended);
     if (end.outcome() == RunState.FAILED) {
-      throw ApplicationFailure.newNonRetryableFailure(end.message(), end.outcome().word(), end);
+      throw ApplicationFailure.newNonRetryableFailure(
+          end.messageText().english(), end.outcome().word(), end);
     }
     return end;
   }

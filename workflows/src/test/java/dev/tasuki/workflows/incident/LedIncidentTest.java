@@ -320,7 +320,8 @@ final class LedIncidentTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
-        throw ApplicationFailure.newNonRetryableFailure(why.message(), why.code(), why);
+        throw ApplicationFailure.newNonRetryableFailure(
+            why.messageText().english(), why.code(), why);
       }
       told.add(notice);
       return new IncidentTold(notice.to(), List.of(), Optional.empty());

@@ -80,7 +80,7 @@ final class AskTest {
   void aFormShowsItsFieldsAndTheRunWaits() {
     World world = asked(READ, pick(Optional.of("30m"), OnTimeout.HOLD), USE);
     OpenForm form = world.view().open().forms().getFirst();
-    assertThat(form.text()).isEqualTo("Which of n1, n2, n3?");
+    assertThat(form.promptText().english()).isEqualTo("Which of n1, n2, n3?");
     assertThat(form.fields().getFirst().choices()).containsExactly("n1", "n2", "n3");
     assertThat(world.view().state()).isEqualTo(RunState.WAITING);
     assertThat(world.view().progress().now()).contains("@sre");

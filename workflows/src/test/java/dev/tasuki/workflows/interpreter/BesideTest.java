@@ -189,7 +189,7 @@ final class BesideTest {
     assertThat(end.progress().notes())
         .contains("Earlier answers and orders that are not listed: 3");
     assertThat(IncidentRun.of(end).changes()).hasSize(50);
-    assertThat(IncidentRun.of(end).now()).contains("lists only its last 50 changes");
+    assertThat(IncidentRun.of(end).nowText().english()).contains("lists only its last 50 changes");
   }
 
   @Test

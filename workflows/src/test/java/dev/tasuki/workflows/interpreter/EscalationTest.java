@@ -81,7 +81,8 @@ final class EscalationTest {
         .singleElement()
         .satisfies(page -> {
           assertThat(page.groups()).containsExactly("@chiefs");
-          assertThat(page.summary()).contains("Nobody answers: Replace it?", "prod-a");
+          assertThat(page.summaryText().english())
+              .contains("Nobody answers: Replace it?", "prod-a");
         });
     world.approve(CHIEF).hasRan("drain").ended(RunState.DONE);
   }

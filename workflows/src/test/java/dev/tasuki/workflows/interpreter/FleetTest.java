@@ -32,10 +32,8 @@ import dev.tasuki.runs.view.asked.CardRow;
 import dev.tasuki.runs.view.asked.HostingWarning;
 import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.runs.view.loop.LoopCard;
-import dev.tasuki.runs.view.loop.LoopItem;
 import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.HeldStep;
-import dev.tasuki.runs.view.parts.WayPreview;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.json.JsonSize;
 import dev.tasuki.values.message.Text;
@@ -199,7 +197,7 @@ final class FleetTest {
                 .loops()
                 .getFirst()
                 .items())
-        .extracting(LoopItem::detail)
+        .extracting(one -> one.detailText().english())
         .containsExactly("host=h100");
   }
 
@@ -234,7 +232,8 @@ final class FleetTest {
   void anItemThatIsANumberIsTakenNeitherForAnExitCodeNorForACount() {
     World world = reporting(fleet("['3', '4']", 1, "", "1"), FAILED).ended(RunState.DONE);
 
-    assertThat(folded(world).loops().getFirst().groups().getFirst().detail()).endsWith("exit 3");
+    assertThat(folded(world).loops().getFirst().groups().getFirst().detailText().english())
+        .endsWith("exit 3");
     assertThat(world.view().result().english()).contains("\"3\" failed");
   }
 
@@ -254,7 +253,7 @@ final class FleetTest {
     HeldStep offered = folded(world).open().held().getFirst();
 
     assertThat(offered.previews())
-        .extracting(WayPreview::says)
+        .extracting(one -> one.saysText().english())
         .anyMatch(it ->
             it.endsWith("On 2 of them the failed change has already run, and runs again: h0, h2."));
     world.send(world.order(WayOn.RETRY_FAILED, offered.path(), false)).ended(RunState.DONE);
@@ -295,7 +294,7 @@ final class FleetTest {
     World world = reporting(fleet(6, 6, "", "1"), FAILED, FAILED, FAILED);
 
     assertThat(folded(world).open().held().getFirst().previews())
-        .extracting(WayPreview::says)
+        .extracting(one -> one.saysText().english())
         .anyMatch(
             it -> it.contains("2 items") && it.contains("1 item whose failure was tolerated"));
   }
@@ -441,6 +440,6 @@ final class FleetTest {
 
     assertThat(counts(world)).isEqualTo("2 failed, 0 done, 4 waiting");
     assertThat(folded(world).loops().getFirst().groups())
-        .anyMatch(it -> it.detail().matches("UNDO FAILED: .*no right"));
+        .anyMatch(it -> it.detailText().english().matches("UNDO FAILED: .*no right"));
   }
 }

@@ -22,6 +22,7 @@ import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -51,8 +52,9 @@ final class GateTest {
     assertThat(request.risk()).isEqualTo(Risk.DISRUPTIVE);
     assertThat(request.steps()).extracting(CoveredStep::path).containsExactly("cordon", "drain");
     assertThat(request.steps().getFirst().input()).containsEntry("node", "n1");
-    assertThat(request.steps().getFirst().effects()).containsExactly("evicts 7 pods");
-    assertThat(request.steps().getFirst().undo()).isEqualTo("uncordon");
+    assertThat(Text.inEnglish(request.steps().getFirst().effectTexts()))
+        .containsExactly("evicts 7 pods");
+    assertThat(request.steps().getFirst().undoText().english()).isEqualTo("uncordon");
     assertThat(request.steps().getFirst().facts()).containsOnlyKeys("uid");
   }
 
@@ -96,7 +98,7 @@ final class GateTest {
             .approve(World.HANAKO)
             .askedAt("act", 2);
     assertThat(world.view().changes()).extracting(RunChange::path).containsExactly("cordon");
-    assertThat(world.view().open().approvals().getFirst().differences())
+    assertThat(Text.inEnglish(world.view().open().approvals().getFirst().differenceTexts()))
         .containsExactly("uid: was u1, is u2");
     assertThat(world.view().open().approvals().getFirst().steps())
         .extracting(CoveredStep::path)
@@ -112,7 +114,7 @@ final class GateTest {
             .go()
             .pass(Duration.ofMinutes(5));
     world.approve(World.HANAKO).hasRan().askedAt("act", 2);
-    assertThat(world.view().open().approvals().getFirst().differences())
+    assertThat(Text.inEnglish(world.view().open().approvals().getFirst().differenceTexts()))
         .singleElement()
         .asString()
         .startsWith("drain since: was ");

@@ -24,6 +24,7 @@ import dev.tasuki.runs.view.parts.CleanupStep;
 import dev.tasuki.runs.view.parts.ExcludedApprover;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +124,8 @@ class HeldByRespondersTest {
     other(world, "drain", "n2").askedAt("drain", 2);
     OpenApproval request = world.view().open().approvals().getFirst();
     assertThat(request.steps().getFirst().input()).containsEntry("node", "n2");
-    assertThat(request.differences()).containsExactly("drain node: was \"n1\", is \"n2\"");
+    assertThat(Text.inEnglish(request.differenceTexts()))
+        .containsExactly("drain node: was \"n1\", is \"n2\"");
     assertThat(request.excluded())
         .contains(new ExcludedApprover(World.HANAKO.name(), ExcludedApprover.Why.INPUT, ""));
     world.refused(world.decision(World.HANAKO, Verdict.APPROVE), RunbookError.REQUESTER_EXCLUDED);

@@ -18,6 +18,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.RunLock;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.views.RunMarkdown;
 import java.time.Duration;
 import java.util.List;
@@ -84,7 +85,8 @@ final class LockTest {
     assertThat(world.view().open().approvals()).isEmpty();
     assertThat(world.view().progress().notes().getLast()).contains(NODES, "taro", "urgent");
     world.hasRan().granted(NODES).askedAt("act", 2);
-    assertThat(world.view().open().approvals().getFirst().differences().getFirst())
+    assertThat(
+            Text.inEnglish(world.view().open().approvals().getFirst().differenceTexts()).getFirst())
         .contains("taken");
     world.approve(World.HANAKO).hasRan("a", "b").ended(RunState.DONE);
   }

@@ -245,7 +245,7 @@ final class LostAttemptTest {
             .approve(World.HANAKO)
             .pass(Duration.ofSeconds(2));
     world.askedAt("replace", 2).hasRan("replace");
-    assertThat(world.view().open().approvals().getFirst().differences())
+    assertThat(Text.inEnglish(world.view().open().approvals().getFirst().differenceTexts()))
         .containsExactly("replace uid: was \"u1\", is \"u2\"");
   }
 

@@ -13,7 +13,7 @@ import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -32,9 +32,9 @@ final class MissingApprovalsTest {
     return World.of(gatedGroup("act", action("drain", "drain"))).policy(needs(groups)).go();
   }
 
-  private static String approve(World world, Person person) {
+  private static Text approve(World world, Person person) {
     DecisionRecord decision = world.decision(person, Verdict.APPROVE);
-    return world.send(decision).told(decision.clickId(), person).orElseThrow();
+    return world.send(decision).reply(decision.clickId(), person).orElseThrow();
   }
 
   private static CommandRecord retry(int revision) {
@@ -57,7 +57,7 @@ final class MissingApprovalsTest {
   void afterOneOfTwoApprovalsOnlyTheOtherIsNeeded() {
     World world = asking("@sre", "@sre");
     assertThat(world.view().progress().now()).startsWith("waits for 2 members of @sre to answer");
-    assertThat(approve(world, World.HANAKO))
+    assertThat(approve(world, World.HANAKO).english())
         .isEqualTo("Counted: 1 of 2 approvals. Still needed: @sre.");
     assertThat(world.view().progress().now())
         .startsWith("has 1 of 2 approvals and waits for @sre to answer");
@@ -67,22 +67,24 @@ final class MissingApprovalsTest {
   @Test
   void aGroupThatHasApprovedIsNotWaitedFor() {
     World world = asking("@sre", "@sales", "@sales");
-    String said = approve(world, World.HANAKO);
-    assertThat(said).isEqualTo("Counted: 1 of 3 approvals. Still needed: 2 members of @sales.");
-    assertThat(Sentences.in(said, Locale.JAPANESE)).contains("3 件中 1 件", "@sales のうち 2 名");
+    Text said = approve(world, World.HANAKO);
+    assertThat(said.english())
+        .isEqualTo("Counted: 1 of 3 approvals. Still needed: 2 members of @sales.");
+    assertThat(said.in(Locale.JAPANESE)).contains("3 件中 1 件", "@sales のうち 2 名");
     assertThat(world.view().open().approvals().getFirst().awaited()).containsExactly("@sales");
   }
 
   @Test
   void aSecondApprovalOfTheSameGroupIsNotProgress() {
     World world = asking("@sre", "@sales").approve(World.HANAKO);
-    assertThat(approve(world, World.TARO)).endsWith("1 of 2 approvals. Still needed: @sales.");
+    assertThat(approve(world, World.TARO).english())
+        .endsWith("1 of 2 approvals. Still needed: @sales.");
   }
 
   @Test
   void aMemberOfBothGroupsLeavesEitherToGiveTheSecondApproval() {
     World world = asking("@sre", "@dba");
-    assertThat(approve(world, World.TARO)).endsWith("Still needed: @dba or @sre.");
+    assertThat(approve(world, World.TARO).english()).endsWith("Still needed: @dba or @sre.");
     world.approve(World.HANAKO).ended(RunState.DONE);
   }
 

@@ -17,6 +17,7 @@ import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import java.time.Duration;
@@ -177,7 +178,7 @@ final class PremiseTest {
     DecisionRecord before = world.decision(World.HANAKO, Verdict.APPROVE);
     world.alertResolved().askedAt("act", 2);
     OpenApproval request = world.view().open().approvals().getFirst();
-    assertThat(request.differences())
+    assertThat(Text.inEnglish(request.differenceTexts()))
         .containsExactly("the alert KubeNodeNotReady is resolved since 2026-11-22T09:00:00Z");
     assertThat(world.view().progress().wrong()).contains("is resolved since 2026-11-22T09:00:00Z");
     world.refused(before, RunbookError.QUESTION_CHANGED);
@@ -191,7 +192,7 @@ final class PremiseTest {
     World world =
         World.alerted(SampleRunbooks.of(action("first", "look"), gated(action("d", "drain"))));
     world.hangs("look").go().alertResolved().answers("look", Map.of("ok", true)).askedAt("d", 1);
-    assertThat(world.view().open().approvals().getFirst().differences())
+    assertThat(Text.inEnglish(world.view().open().approvals().getFirst().differenceTexts()))
         .singleElement()
         .asString()
         .startsWith("the alert KubeNodeNotReady is resolved");

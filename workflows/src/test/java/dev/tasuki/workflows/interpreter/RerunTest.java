@@ -18,7 +18,6 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.runs.view.loop.CoveredLoop;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
@@ -85,7 +84,7 @@ final class RerunTest {
   }
 
   private static List<String> said(OpenApproval request) {
-    return request.loops().stream().map(CoveredLoop::earlier).toList();
+    return request.loops().stream().map(one -> one.earlierText().english()).toList();
   }
 
   @Test

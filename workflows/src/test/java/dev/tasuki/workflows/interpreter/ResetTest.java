@@ -187,7 +187,10 @@ final class ResetTest {
         .as("what it would have been done to")
         .containsExactly("u1");
     OpenApproval request = world.view().open().approvals().getFirst();
-    assertThat(request.differences()).singleElement().asString().contains("set back");
+    assertThat(Text.inEnglish(request.differenceTexts()))
+        .singleElement()
+        .asString()
+        .contains("set back");
     world.refused(
         Copy.of(before).with("person", World.TARO).with("clickId", "replayed").result(),
         RunbookError.QUESTION_CHANGED);

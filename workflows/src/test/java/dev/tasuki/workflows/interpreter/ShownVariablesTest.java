@@ -8,6 +8,7 @@ import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.view.asked.ShownScript;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.SourceText;
 import java.time.Duration;
 import java.util.List;
@@ -71,7 +72,7 @@ final class ShownVariablesTest {
             .pass(Duration.ofMinutes(5))
             .approve(World.HANAKO)
             .askedAt("act", 2);
-    assertThat(world.view().open().approvals().getFirst().differences())
+    assertThat(Text.inEnglish(world.view().open().approvals().getFirst().differenceTexts()))
         .singleElement()
         .asString()
         .startsWith("change KNOWN: was ");

@@ -16,6 +16,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.approval.GateStep;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,7 @@ final class StaleApprovalTest {
   }
 
   private static List<String> differences(World world) {
-    return world.view().open().approvals().getFirst().differences();
+    return Text.inEnglish(world.view().open().approvals().getFirst().differenceTexts());
   }
 
   /** The digest that the handler reckons from its call is one of those that were approved. */

@@ -19,6 +19,7 @@ import dev.tasuki.runs.standing.StandingRecord;
 import dev.tasuki.runs.standing.StandingTerms;
 import dev.tasuki.runs.standing.ValueBound;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import java.time.Duration;
 import java.util.List;
@@ -75,7 +76,7 @@ final class StandingGateTest {
 
   private static void asksBeforeTheNextChange(World world) {
     world.hasRan("a").askedAt("act", 2);
-    assertThat(world.view().open().approvals().getFirst().differences())
+    assertThat(Text.inEnglish(world.view().open().approvals().getFirst().differenceTexts()))
         .anyMatch(it -> it.contains("A step was held, or a person was asked."));
     world.approve(World.HANAKO).hasRan("a", "b").ended(RunState.DONE);
   }

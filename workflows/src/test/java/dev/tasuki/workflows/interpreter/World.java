@@ -484,7 +484,11 @@ final class World extends Seen<World> {
   }
 
   Optional<String> told(String clickId, Person person) {
-    return machine.now().told(clickId, person).map(Text::english);
+    return reply(clickId, person).map(Text::english);
+  }
+
+  Optional<Text> reply(String clickId, Person person) {
+    return machine.now().told(clickId, person);
   }
 
   String memory() {

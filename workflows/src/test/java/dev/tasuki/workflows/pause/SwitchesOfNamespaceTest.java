@@ -148,7 +148,7 @@ final class SwitchesOfNamespaceTest {
     refused(
         order(SwitchScope.TARGET, "prod-b", false, CHIE),
         "target \"prod-b\" is not paused; tasuki freezes lists what is");
-    assertThat(send(order(SwitchScope.TARGET, "prod-a", false, KEN)).message())
+    assertThat(send(order(SwitchScope.TARGET, "prod-a", false, KEN)).messageText().english())
         .isEqualTo("Target prod-a goes on.");
     assertThat(paused()).isEmpty();
   }
@@ -156,7 +156,7 @@ final class SwitchesOfNamespaceTest {
   @Test
   void everythingTakesTwoPeopleToBeResumed() {
     send(order(SwitchScope.EVERYTHING, "", true, KEN));
-    assertThat(send(order(SwitchScope.EVERYTHING, "", false, KEN)).message())
+    assertThat(send(order(SwitchScope.EVERYTHING, "", false, KEN)).messageText().english())
         .startsWith("Counted. It stays paused until a second person");
     refused(order(SwitchScope.EVERYTHING, "", false, KEN), "a second, other person confirms it");
     assertThat(board().paused().getFirst().resumedBy()).containsExactly("ken");

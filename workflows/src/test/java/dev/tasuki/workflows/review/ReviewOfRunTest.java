@@ -91,7 +91,7 @@ final class ReviewOfRunTest {
     assertThat(paged)
         .singleElement()
         .satisfies(page -> {
-          assertThat(page.summary()).startsWith("Not reviewed yet");
+          assertThat(page.summaryText().english()).startsWith("Not reviewed yet");
           assertThat(page.groups()).containsExactly("@chiefs", "@bosses");
         });
   }
@@ -121,7 +121,7 @@ final class ReviewOfRunTest {
     hidden.signalWithStart(ReviewWorkflow.BROKEN, new Object[] {gate}, new Object[] {"hidden"});
     temporal.sleep(Duration.ofHours(25));
     assertThat(paged)
-        .filteredOn(page -> page.summary().contains("hidden"))
+        .filteredOn(page -> page.summaryText().english().contains("hidden"))
         .extracting(PageRequest::groups)
         .containsExactly(List.of("@csirt"));
   }

@@ -90,7 +90,7 @@ final class BegunAnewTest extends OnTestServer {
     handlers.answer("look", "ready", false);
     WorkflowStub run = start(runbook(), ID, false);
     RunView asks = await(run, view -> !view.open().forms().isEmpty());
-    assertThat(asks.open().forms().getFirst().text()).isEqualTo("Move the site.");
+    assertThat(asks.open().forms().getFirst().promptText().english()).isEqualTo("Move the site.");
     AnswerRecord done =
         new AnswerRecord(
             ID,

@@ -96,7 +96,8 @@ final class RunJournalTest extends OnTestServer {
             ID,
             false);
 
-    assertThat(run.getResult(RunOutcome.class).message()).startsWith("Needs attention");
+    assertThat(run.getResult(RunOutcome.class).messageText().english())
+        .startsWith("Needs attention");
     assertThat(temporal.getWorkflowClient().fetchHistory(ID).getEvents())
         .filteredOn(event ->
             event.hasSignalExternalWorkflowExecutionInitiatedEventAttributes()
@@ -119,7 +120,8 @@ final class RunJournalTest extends OnTestServer {
   private String resultOfARun() {
     return start(SampleRunbooks.of(action("cordon", "cordon")), ID, false)
         .getResult(RunOutcome.class)
-        .message();
+        .messageText()
+        .english();
   }
 
   @Test

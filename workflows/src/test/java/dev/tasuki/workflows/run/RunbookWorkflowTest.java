@@ -144,7 +144,7 @@ final class RunbookWorkflowTest extends OnTestServer {
     handlers.meanwhile(
         "drain/look",
         () -> {
-          run.join().signal(LiveLine.SIGNAL, new LiveLine("drain", why.english(), why, true));
+          run.join().signal(LiveLine.SIGNAL, new LiveLine("drain", why, true));
           meanwhile.complete(
               await(run.join(), view -> view.progress().now().contains("slow down")));
         });

@@ -46,9 +46,8 @@ public final class BoardShifts {
               .pager(source.id())
               .orElseGet(() ->
                   new PagerShifts(source.id(), List.of(), Optional.of(Text.of("on-call.not-yet"))));
-      read.failure()
-          .ifPresent(
-              _ -> unread.add(Text.of("on-call.pager-unread", source.id(), read.failureText())));
+      read.failureText()
+          .ifPresent(why -> unread.add(Text.of("on-call.pager-unread", source.id(), why)));
       for (PagerShifts.Entry entry : read.entries()) {
         Optional<String> member = memberOf(entry, people);
         (member.isPresent() ? paged : strangers)

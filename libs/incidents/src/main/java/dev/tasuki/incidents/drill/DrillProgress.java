@@ -1,8 +1,8 @@
 package dev.tasuki.incidents.drill;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param incident empty before the first alert
  * @param faults ids of the runs that injected faults or restore them
  * @param ending absent while the drill runs
- * @param left what could not be restored, one line each
+ * @param leftTexts what could not be restored, one line each
  * @param over whether everything that can be restored has been
  */
 public record DrillProgress(
@@ -32,13 +32,11 @@ public record DrillProgress(
     List<String> faults,
     Optional<Ending> ending,
     Optional<DrillScore> score,
-    List<String> left,
-    boolean over,
-    @Beside List<Text> leftTexts) {
+    @WithEnglish("left") List<Text> leftTexts,
+    boolean over) {
   public DrillProgress {
     faults = List.copyOf(faults);
-    left = List.copyOf(left);
-    leftTexts = Text.beside(left, leftTexts);
+    leftTexts = List.copyOf(leftTexts);
   }
 
   /** Why a drill ended. */
@@ -61,13 +59,5 @@ public record DrillProgress(
   }
 
   /** The detail says who aborted it, or what failed; otherwise it is empty. */
-  public record Ending(Why why, String detail, @Beside Text detailText) {
-    public Ending {
-      detailText = Text.beside(detail, detailText);
-    }
-
-    public Ending(Why why, Text detail) {
-      this(why, detail.english(), detail);
-    }
-  }
+  public record Ending(Why why, @WithEnglish("detail") Text detailText) {}
 }

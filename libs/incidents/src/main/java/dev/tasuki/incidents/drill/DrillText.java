@@ -55,7 +55,7 @@ public final class DrillText {
     boolean failed = ending.why() == DrillProgress.Why.INJECT_FAILED;
     return words.text(
         "incidents.drill.ended." + ending.why().word(),
-        failed ? ending.detailText() : ending.detail());
+        failed ? ending.detailText() : ending.detailText().english());
   }
 
   /** The score for those who practised: the total, each item, and what to practise next. */
@@ -70,7 +70,9 @@ public final class DrillText {
     String after =
         !drill.over()
             ? "incidents.drill.putting-back"
-            : drill.left().isEmpty() ? "incidents.drill.put-back" : "incidents.drill.not-put-back";
+            : drill.leftTexts().isEmpty()
+                ? "incidents.drill.put-back"
+                : "incidents.drill.not-put-back";
     return drill
         .ending()
         .map(it -> words.text(after, ending(it, words)))

@@ -1,8 +1,8 @@
 package dev.tasuki.incidents.model;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Instant;
 import java.util.Locale;
 
@@ -13,8 +13,7 @@ import java.util.Locale;
  * @param at when it was recorded
  * @param by a person, {@code run:ID} or {@code alert:NAME}; empty for what the incident did itself
  * @param subject what each kind says
- * @param text the words of a person or a run; may be empty
- * @param detail the same for any language, where Tasuki wrote some of it
+ * @param detail the words of a person or a run; may be empty
  */
 public record IncidentEntry(
     int number,
@@ -22,10 +21,10 @@ public record IncidentEntry(
     Kind kind,
     String by,
     String subject,
-    String text,
-    @Beside Text detail) {
-  public IncidentEntry {
-    detail = Text.beside(text, detail);
+    @WithEnglish(value = "text", stored = true) Text detail) {
+  /** The English, which a signed report and the journal hold. */
+  public String text() {
+    return detail.english();
   }
 
   /** What happened. The comments say what the subject is. */

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.CleanUp;
-import dev.tasuki.runs.view.EarlierViews;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
@@ -15,9 +14,9 @@ import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.runs.view.parts.StoredEvidence;
 import dev.tasuki.runs.view.run.StepTitles;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,7 +32,7 @@ import java.util.stream.Stream;
  *
  * @param state the word of a {@link RunState}; {@value #STARTING} before the run's first report;
  *     {@value #GONE} if it ended without a report, or never started
- * @param now what it is doing, or how it ended
+ * @param nowText what it is doing, or how it ended
  * @param waits its open requests to responders
  * @param answers users' answers, without form fields
  * @param unattended true for an automatic diagnosis; otherwise absent, so that signed reports keep
@@ -53,14 +52,13 @@ public record IncidentRun(
     Instant started,
     Optional<Instant> ended,
     String state,
-    String now,
+    @WithEnglish(value = "now", stored = true, textAfter = "verified") Text nowText,
     List<Asked> waits,
     List<RunChange> changes,
     List<GivenAnswer> answers,
     List<StoredEvidence> evidence,
     Optional<Boolean> unattended,
     Optional<Boolean> verified,
-    @Beside Text nowText,
     Optional<IncidentFinding> finding,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, Text> stepTitles,
     Optional<String> caveat) {
@@ -76,7 +74,6 @@ public record IncidentRun(
     answers = List.copyOf(answers);
     evidence = List.copyOf(evidence);
     stepTitles = Collections.unmodifiableSortedMap(new TreeMap<>(stepTitles));
-    nowText = Text.beside(now, nowText);
   }
 
   /** A run that says nothing about verification, and has no finding. */
@@ -90,13 +87,12 @@ public record IncidentRun(
       Instant started,
       Optional<Instant> ended,
       String state,
-      String now,
+      Text nowText,
       List<Asked> waits,
       List<RunChange> changes,
       List<GivenAnswer> answers,
       List<StoredEvidence> evidence,
-      Optional<Boolean> unattended,
-      Text nowText) {
+      Optional<Boolean> unattended) {
     this(
         id,
         runbook,
@@ -107,14 +103,13 @@ public record IncidentRun(
         started,
         ended,
         state,
-        now,
+        nowText,
         waits,
         changes,
         answers,
         evidence,
         unattended,
         Optional.empty(),
-        nowText,
         Optional.empty(),
         new TreeMap<>(),
         Optional.empty());
@@ -137,23 +132,33 @@ public record IncidentRun(
       String path,
       int revision,
       String digest,
-      String text,
+      @WithEnglish(value = "text", stored = true, textAfter = "since") Text prompt,
       List<String> who,
-      Instant since,
-      @Beside Text prompt) {
+      Instant since) {
     public static final String GATE = "gate";
     public static final String FORM = "form";
     public static final String HELD = "held";
 
     public Asked {
       who = List.copyOf(who);
-      prompt = Text.beside(text, prompt);
     }
   }
 
-  /** How it ended, without its state in front. */
+  /** How it ended, without its state in front. An earlier release has stored both as English. */
   public Text result() {
-    return titles().in(EarlierViews.result(state, nowText));
+    String front = state + ": ";
+    if (nowText.isUnkeyed() && nowText.english().startsWith(front)) {
+      return Text.unkeyed(nowText.english().substring(front.length()));
+    }
+    return titles().in(nowText.argumentOf("now.ended", 1).orElse(nowText));
+  }
+
+  /** How it ended, with its state in front, as the incident's log says it. */
+  public String loggedEnding() {
+    if (!nowText.isUnkeyed() || nowText.english().startsWith(state)) {
+      return nowText.english();
+    }
+    return nowText.isEmpty() ? state : state + ": " + nowText;
   }
 
   /** For whatever the run has said. */
@@ -198,13 +203,12 @@ public record IncidentRun(
         at,
         Optional.empty(),
         STARTING,
-        "",
+        Text.EMPTY,
         List.of(),
         List.of(),
         List.of(),
         List.of(),
-        Optional.empty(),
-        Text.EMPTY);
+        Optional.empty());
   }
 
   /** The same, after Temporal has said that it is not there any more. */
@@ -219,14 +223,13 @@ public record IncidentRun(
         started,
         Optional.of(at),
         GONE,
-        "",
+        Text.EMPTY,
         List.of(),
         changes,
         answers,
         evidence,
         unattended,
         Optional.empty(),
-        Text.EMPTY,
         finding,
         stepTitles,
         Optional.empty());
@@ -244,14 +247,13 @@ public record IncidentRun(
         started,
         ended,
         state,
-        now,
+        nowText,
         waits,
         List.of(),
         List.of(),
         List.of(),
         unattended,
         verified,
-        nowText,
         finding.map(IncidentFinding::withoutSeries),
         stepTitles,
         caveat);
@@ -272,7 +274,7 @@ public record IncidentRun(
             ? run.progress().ended().or(() -> Optional.of(run.start().at()))
             : Optional.empty(),
         run.state().word(),
-        now.english(),
+        now,
         last(waits(run)),
         changes(run),
         last(run.answers()).stream().map(IncidentRun::cut).toList(),
@@ -282,7 +284,6 @@ public record IncidentRun(
                 StartRecord.diagnosesUnattended(
                     run.start().mode(), run.start().requester(), run.start().triage())),
         run.results().verified(),
-        now,
         IncidentFinding.of(run),
         stepTitles(run, now),
         run.results().caveat());
@@ -325,26 +326,15 @@ public record IncidentRun(
       Text ask = Text.literal(it.ask()).cut(TEXT);
       waits.add(
           new Asked(
-              Asked.GATE,
-              it.gate(),
-              it.revision(),
-              it.digest(),
-              ask.english(),
-              it.awaited(),
-              it.asked(),
-              ask));
+              Asked.GATE, it.gate(), it.revision(), it.digest(), ask, it.awaited(), it.asked()));
     }
     for (OpenForm it : run.open().forms()) {
       Text ask = it.promptText().cut(TEXT);
-      waits.add(
-          new Asked(
-              Asked.FORM, it.path(), it.revision(), "", ask.english(), it.who(), it.asked(), ask));
+      waits.add(new Asked(Asked.FORM, it.path(), it.revision(), "", ask, it.who(), it.asked()));
     }
     for (HeldStep it : run.open().held()) {
       Text why = it.whyText().cut(TEXT);
-      waits.add(
-          new Asked(
-              Asked.HELD, it.path(), it.revision(), "", why.english(), List.of(), it.since(), why));
+      waits.add(new Asked(Asked.HELD, it.path(), it.revision(), "", why, List.of(), it.since()));
     }
     return waits;
   }
@@ -366,7 +356,6 @@ public record IncidentRun(
                 it.approvedBy(),
                 it.at(),
                 it.cleanUp().map(last -> new CleanUp(cut(last.what()), last.done())),
-                List.of(),
                 List.of(),
                 it.tries().stream().skip(Math.max(0, it.tries().size() - 1)).toList()))
         .toList();

@@ -15,12 +15,6 @@ import java.util.function.Function;
 
 /** One sentence for users about an entry, a notice or an obstacle. It is data, and not escaped. */
 public final class IncidentWords {
-  /**
-   * For these kinds, a text without a message key is Tasuki's own English. For other kinds, a user
-   * or author wrote it.
-   */
-  private static final Set<Kind> SAID_BY_TASUKI =
-      Set.of(Kind.RUN_ASKS, Kind.RUN_HELD, Kind.RUN_ENDED, Kind.UNDELIVERED);
 
   private static final Set<Kind> ABOUT_A_CHANGE =
       Set.of(Kind.RUN_CHANGED, Kind.RUN_UNDONE, Kind.RUN_DEBT);
@@ -95,9 +89,7 @@ public final class IncidentWords {
                 .edited((_, index, part) ->
                     index == 1 && part.isLiteral() ? titles.name(part.english()) : part)
             : titles.in(entry.detail());
-    if (detail.isUnkeyed() && !SAID_BY_TASUKI.contains(entry.kind())) {
-      return entry.text();
-    }
+
     return detail
         .argumentOf("now.ended", 0)
         .filter(_ -> entry.kind() == Kind.RUN_ENDED)

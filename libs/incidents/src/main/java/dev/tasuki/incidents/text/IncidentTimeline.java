@@ -118,8 +118,7 @@ public final class IncidentTimeline {
               entry.kind(),
               entry.by(),
               entry.subject(),
-              rest,
-              Text.EMPTY));
+              Text.literal(rest)));
     }
   }
 

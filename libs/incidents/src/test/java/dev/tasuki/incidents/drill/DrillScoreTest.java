@@ -53,8 +53,7 @@ class DrillScoreTest {
         Optional.of(new DrillProgress.Ending(why, Text.EMPTY)),
         Optional.of(score),
         List.of(),
-        true,
-        List.of());
+        true);
   }
 
   @Test

@@ -2,7 +2,6 @@ package dev.tasuki.incidents.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.runs.view.EarlierViews;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
@@ -23,13 +22,12 @@ class IncidentRunTest {
         Instant.EPOCH,
         Optional.empty(),
         "done",
-        now,
+        Text.literal(now),
         List.of(),
         List.of(),
         List.of(),
         List.of(),
-        Optional.of(true),
-        Text.EMPTY);
+        Optional.of(true));
   }
 
   @Test
@@ -43,6 +41,6 @@ class IncidentRunTest {
   void theEndThatAnEarlierReleaseStoredHasItsStateOnce(String now, String result, String logged) {
     IncidentRun run = diagnosis(now);
     assertThat(run.result().english()).isEqualTo(result);
-    assertThat(EarlierViews.ending(run.state(), run.nowText())).isEqualTo(logged);
+    assertThat(run.loggedEnding()).isEqualTo(logged);
   }
 }

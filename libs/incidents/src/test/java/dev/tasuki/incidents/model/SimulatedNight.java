@@ -116,7 +116,7 @@ public final class SimulatedNight {
         minute(changed - 5),
         Optional.of(minute(changed + 2)),
         state,
-        state + ": It is over.",
+        Text.literal(state + ": It is over."),
         List.of(),
         List.of(
             new RunChange(
@@ -141,13 +141,12 @@ public final class SimulatedNight {
             new GivenAnswer(
                 "back", 1, verdict, by, minute(changed - 1), "", new TreeMap<>(), true)),
         List.of(new StoredEvidence("before", "The pods before", "sha256:" + "ab".repeat(32))),
-        Optional.empty(),
-        Text.EMPTY);
+        Optional.empty());
   }
 
   public SimulatedNight at(int minutes, Kind kind, String by, String subject, String text) {
     log.add(
-        new IncidentEntry(log.size() + 1, minute(minutes), kind, by, subject, text, Text.EMPTY));
+        new IncidentEntry(log.size() + 1, minute(minutes), kind, by, subject, Text.literal(text)));
     return this;
   }
 

@@ -60,7 +60,7 @@ final class ReportFindingsTest {
     json.put("changes", List.of());
     IncidentRun run = Json.convert(json, IncidentRun.class);
     night.runs.add(run);
-    night.at(700, Kind.RUN_ENDED, "", run.id(), run.now());
+    night.at(700, Kind.RUN_ENDED, "", run.id(), run.nowText().english());
   }
 
   private Optional<ReportChart> chart() {

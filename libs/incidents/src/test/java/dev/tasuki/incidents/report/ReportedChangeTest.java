@@ -55,13 +55,12 @@ class ReportedChangeTest {
             minute(1),
             Optional.of(minute(6)),
             state,
-            "",
+            Text.EMPTY,
             List.of(),
             List.of(changes),
             List.of(),
             List.of(),
-            Optional.empty(),
-            Text.EMPTY));
+            Optional.empty()));
   }
 
   private List<Fate> fates() {

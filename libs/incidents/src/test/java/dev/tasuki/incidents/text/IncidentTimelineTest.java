@@ -48,14 +48,13 @@ final class IncidentTimelineTest {
             minute(0),
             Optional.of(minute(1)),
             state,
-            now.english(),
+            now,
             List.of(),
             List.of(),
             List.of(),
             List.of(),
             Optional.of(true).filter(_ -> mode.equals("diagnose")),
             Optional.empty(),
-            now,
             Optional.of(finding),
             new TreeMap<>(),
             Optional.empty()));
@@ -156,8 +155,7 @@ final class IncidentTimelineTest {
                 Kind.RUN_CHANGED,
                 Text.unkeyed(path)))
         .allSatisfy((kind, text) -> {
-          IncidentEntry entry =
-              new IncidentEntry(1, minute(1), kind, "ben", id, text.english(), text);
+          IncidentEntry entry = new IncidentEntry(1, minute(1), kind, "ben", id, text);
           assertThat(IncidentWords.entry(entry, List.of(run), Locale.JAPANESE))
               .contains("Pod を再起動")
               .doesNotContain(path);

@@ -23,12 +23,12 @@ import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.parts.StoredEvidence;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -85,11 +85,11 @@ final class EvidenceBundleTest {
     bundle = EvidenceBundle.read(folder.resolve("run.zip"));
   }
 
-  private static List<String> flaws(SortedMap<String, byte[]> parts) {
+  private static List<Text> flaws(SortedMap<String, byte[]> parts) {
     try {
-      return Text.inEnglish(EvidenceCheck.of(new EvidenceBundle(parts), List.of()).flaws());
+      return EvidenceCheck.of(new EvidenceBundle(parts), List.of()).flaws();
     } catch (RunbookException e) {
-      return List.of(String.valueOf(e.getMessage()));
+      return List.of(e.text());
     }
   }
 
@@ -118,7 +118,10 @@ final class EvidenceBundleTest {
     for (String name : bundle.parts().keySet()) {
       SortedMap<String, byte[]> parts = new TreeMap<>(bundle.parts());
       parts.put(name, text(name).replaceFirst("[1}]", "2").getBytes(UTF_8));
-      assertThat(flaws(parts)).as(name).isNotEmpty().allMatch(Sentences::knows);
+      assertThat(flaws(parts))
+          .as(name)
+          .isNotEmpty()
+          .noneMatch(it -> it.in(Locale.JAPANESE).equals(it.english()));
       parts.remove(name);
       assertThat(flaws(parts)).as(name).isNotEmpty();
     }
@@ -133,14 +136,15 @@ final class EvidenceBundleTest {
         .put(
             "entries.jsonl",
             text("entries.jsonl").replaceFirst("(?m)^.\"number\":3,.*\n", "").getBytes(UTF_8));
-    assertThat(flaws(bundle.parts()))
+    assertThat(Text.inEnglish(flaws(bundle.parts())))
         .contains("the entries are not the 5 that the signed heads list for this run");
     bundle
         .parts()
         .put(
             "heads.jsonl",
             text("heads.jsonl").replaceFirst("(?m)^.\"segment\":3,.*\n.*\n", "").getBytes(UTF_8));
-    assertThat(flaws(bundle.parts())).contains("segment 4 does not follow the one before it");
+    assertThat(Text.inEnglish(flaws(bundle.parts())))
+        .contains("segment 4 does not follow the one before it");
   }
 
   @Test
@@ -174,7 +178,7 @@ final class EvidenceBundleTest {
       journal.append(
           entries.counted(SigningKeys.make("starter").signer().sign(decision), "other", List.of()));
     }
-    assertThat(flaws(EvidenceBundle.of(RUN, sample, Optional.empty()).parts()))
+    assertThat(Text.inEnglish(flaws(EvidenceBundle.of(RUN, sample, Optional.empty()).parts())))
         .contains("the starter's signature in entry 7 does not fit");
   }
 

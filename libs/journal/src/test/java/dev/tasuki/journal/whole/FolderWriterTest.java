@@ -13,7 +13,6 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.runs.signature.LineKey;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,10 @@ final class FolderWriterTest {
       byte[] changed = written.clone();
       changed[i] ^= 1;
       Files.write(sample.segment(3), changed);
-      assertThat(sample.flaws()).as("byte %d", i).isNotEmpty().allMatch(Sentences::knows);
+      assertThat(JournalVerification.of(sample, List.of(), List.of()).flaws())
+          .as("byte %d", i)
+          .isNotEmpty()
+          .noneMatch(it -> it.in(Locale.JAPANESE).equals(it.english()));
     }
   }
 

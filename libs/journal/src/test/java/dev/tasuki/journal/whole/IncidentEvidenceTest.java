@@ -69,7 +69,7 @@ final class IncidentEvidenceTest {
 
   private static JournalEntry logged(String id, int number, Kind kind, String subject) {
     return IncidentEntries.of(
-        id, false, new IncidentEntry(number, AT, kind, "hanako", subject, "", Text.EMPTY));
+        id, false, new IncidentEntry(number, AT, kind, "hanako", subject, Text.EMPTY));
   }
 
   private EvidenceBundle closed() throws Exception {

@@ -37,7 +37,7 @@ final class JournalIdsTest {
         incident,
         restricted,
         new IncidentEntry(
-            1, SampleJournal.BEGINNING, IncidentEntry.Kind.OPENED, "ben", "SEV2", "", Text.EMPTY));
+            1, SampleJournal.BEGINNING, IncidentEntry.Kind.OPENED, "ben", "SEV2", Text.EMPTY));
   }
 
   private void later() {

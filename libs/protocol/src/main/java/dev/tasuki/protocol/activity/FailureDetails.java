@@ -2,14 +2,14 @@ package dev.tasuki.protocol.activity;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.values.json.LeavesOutEmpty;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * The details of a failure that a handler reports. The Temporal failure's type is the error code.
  *
  * @param code {@link dev.tasuki.problem.RunbookError#id}
- * @param message for users, at most 1,000 characters
+ * @param messageText for users, at most 1,000 characters
  * @param retryAfter the delay that the target asked for
  * @param reset the unique id of the reset or database restore that made the handler refuse to act
  * @param standstill the pause or freeze that blocked the handler
@@ -31,16 +31,14 @@ import java.util.TreeMap;
 @LeavesOutEmpty
 public record FailureDetails(
     String code,
-    String message,
+    @WithEnglish("message") Text messageText,
     Optional<Duration> retryAfter,
     Optional<String> reset,
     Optional<Standstill> standstill,
     List<String> auditIds,
     SortedMap<String, Object> noted,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean untouched,
-    @Beside Text messageText) {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean untouched) {
   public FailureDetails {
-    messageText = Text.beside(Objects.requireNonNullElse(message, ""), messageText);
     auditIds = List.copyOf(auditIds);
     noted = Collections.unmodifiableSortedMap(new TreeMap<>(noted));
   }
@@ -54,20 +52,25 @@ public record FailureDetails(
       Optional<Standstill> standstill) {
     this(
         code,
-        message.english(),
+        message,
         retryAfter,
         reset,
         standstill,
         List.of(),
         Collections.emptySortedMap(),
-        false,
-        message);
+        false);
+  }
+
+  /** Of a failure that has only its code and its message. */
+  public static FailureDetails of(RunbookError error, Text message) {
+    return new FailureDetails(
+        error.id(), message, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** The same, and what was sent and noted until then. */
   public FailureDetails after(
       List<String> sent, SortedMap<String, Object> progress, boolean nothingChanged) {
     return new FailureDetails(
-        code, message, retryAfter, reset, standstill, sent, progress, nothingChanged, messageText);
+        code, messageText, retryAfter, reset, standstill, sent, progress, nothingChanged);
   }
 }

@@ -2,8 +2,8 @@ package dev.tasuki.protocol.activity;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -13,24 +13,19 @@ import java.util.TreeMap;
  * signalled to the run, and only displayed while the step runs.
  *
  * @param step the path of the step
- * @param line of any length; truncated and escaped for display
+ * @param lineText of any length; truncated and escaped for display
  * @param failure whether it says why Temporal repeats a call, and so holds only until that call
  *     ends
  */
 public record LiveLine(
     String step,
-    String line,
-    @Beside Text lineText,
+    @WithEnglish("line") Text lineText,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean failure) {
   /** Name of the signal. */
   public static final String SIGNAL = "live-line";
 
-  public LiveLine {
-    lineText = Text.beside(line, lineText);
-  }
-
   public LiveLine(String step, Text line) {
-    this(step, line.english(), line, false);
+    this(step, line, false);
   }
 
   /** An attempt's progress, with this line for users. */
@@ -47,6 +42,7 @@ public record LiveLine(
       return Optional.empty();
     }
     Object stored = progress.get("lineText");
-    return Optional.of(Text.beside(line, stored == null ? null : Json.convert(stored, Text.class)));
+    return Optional.of(
+        stored == null ? Text.literal(line) : Json.convert(stored, Text.class).withEnglish(line));
   }
 }

@@ -1,7 +1,7 @@
 package dev.tasuki.protocol.api;
 
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -9,18 +9,13 @@ import java.util.stream.Stream;
 /**
  * A group of alerts with the same name and outcome.
  *
- * @param message for the latest alert: why it started nothing, or the command that starts the
+ * @param messageText for the latest alert: why it started nothing, or the command that starts the
  *     suppressed run
  */
 public record AlertEntry(
-    Case what, long count, Instant first, Instant last, String message, @Beside Text messageText) {
+    Case what, long count, Instant first, Instant last, @WithEnglish("message") Text messageText) {
   public AlertEntry {
-    Stream.of(what, first, last, message).forEach(Objects::requireNonNull);
-    messageText = Text.beside(message, messageText);
-  }
-
-  public AlertEntry(Case what, long count, Instant first, Instant last, Text message) {
-    this(what, count, first, last, message.english(), message);
+    Stream.of(what, first, last, messageText).forEach(Objects::requireNonNull);
   }
 
   /**

@@ -3,8 +3,8 @@ package dev.tasuki.protocol.api;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.record.Target;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Collections;
@@ -16,7 +16,7 @@ import java.util.TreeMap;
  *
  * @param id the last part of {@code run}
  * @param run the id that its run has, or will have
- * @param message who has cancelled it, or why it has not started; otherwise empty
+ * @param messageText who has cancelled it, or why it has not started; otherwise empty
  */
 public record DelayedStart(
     String id,
@@ -29,11 +29,9 @@ public record DelayedStart(
     String requester,
     Instant at,
     State state,
-    String message,
-    @Beside Text messageText) {
+    @WithEnglish("message") Text messageText) {
   public DelayedStart {
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
-    messageText = Text.beside(message, messageText);
   }
 
   /** What has become of it. */
@@ -71,6 +69,6 @@ public record DelayedStart(
 
   public DelayedStart ended(State end, Text why) {
     return new DelayedStart(
-        id, run, runbook, target, mode, parameters, reason, requester, at, end, why.english(), why);
+        id, run, runbook, target, mode, parameters, reason, requester, at, end, why);
   }
 }

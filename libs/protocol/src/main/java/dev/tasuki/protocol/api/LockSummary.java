@@ -1,7 +1,7 @@
 package dev.tasuki.protocol.api;
 
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -32,12 +32,8 @@ public record LockSummary(
    *
    * @param run its id
    * @param since when it came to have it, or to wait for it
-   * @param now what it does or waits for; empty for all but the holder
+   * @param nowText what it does or waits for; empty for all but the holder
    */
   public record Standing(
-      String run, String runbook, Instant since, String now, @Beside Text nowText) {
-    public Standing {
-      nowText = Text.beside(now, nowText);
-    }
-  }
+      String run, String runbook, Instant since, @WithEnglish("now") Text nowText) {}
 }

@@ -4,8 +4,8 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runbook.pinned.AppliedSetting;
 import dev.tasuki.runbook.plan.PlannedStep;
 import dev.tasuki.runs.view.asked.ShownScript;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -53,7 +53,7 @@ public record PlanAnswer(
    *
    * @param title as far as it is known before the run
    * @param gate the approval request that is asked before it; empty if none is
-   * @param undo the action, or {@code none} with the reason, as the runbook says it
+   * @param undoText the action, or {@code none} with the reason, as the runbook says it
    * @param when the conditions without which it is not made, by their titles; the steps have the
    *     expressions
    * @param undoTitles of the steps, or the action, that take it back
@@ -65,8 +65,7 @@ public record PlanAnswer(
       String action,
       String risk,
       Optional<String> gate,
-      String undo,
-      @Beside Text undoText,
+      @WithEnglish("undo") Text undoText,
       List<String> when,
       List<String> undoTitles,
       boolean ruledOut) {
@@ -74,7 +73,6 @@ public record PlanAnswer(
       // An older starter does not send these.
       undoTitles = List.copyOf(Objects.requireNonNullElse(undoTitles, List.of()));
       when = List.copyOf(Objects.requireNonNullElse(when, List.of()));
-      undoText = Text.beside(undo, undoText);
     }
   }
 
@@ -88,7 +86,7 @@ public record PlanAnswer(
    * @param people who may approve if this person asks for the run
    * @param expires how long the approval request stays open
    * @param forms of the runbook: who answers one of them may not approve
-   * @param nobody why nobody may pass it, or why it is not known yet who
+   * @param nobodyText why nobody may pass it, or why it is not known yet who
    */
   public record PlannedGate(
       String step,
@@ -99,13 +97,11 @@ public record PlanAnswer(
       List<String> people,
       Optional<Duration> expires,
       List<String> forms,
-      Optional<String> nobody,
-      @Beside Text nobodyText) {
+      @WithEnglish("nobody") Optional<Text> nobodyText) {
     public PlannedGate {
       approvals = approvals.stream().map(List::copyOf).toList();
       people = List.copyOf(people);
       forms = List.copyOf(forms);
-      nobodyText = Text.beside(nobody.orElse(""), nobodyText);
     }
   }
 }

@@ -1,8 +1,8 @@
 package dev.tasuki.protocol.api;
 
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,15 +13,14 @@ import java.util.stream.Stream;
  * @param at when the run started, or else when its absence was last noticed
  * @param state as {@link RunState#shown}, or one of the constants here
  * @param count the number of starts, which is 1 for a run
- * @param message what went wrong; empty if nothing did
+ * @param messageText what went wrong; empty if nothing did
  */
 public record ScheduleResult(
     Instant at,
     String state,
     Optional<String> run,
     long count,
-    String message,
-    @Beside Text messageText) {
+    @WithEnglish("message") Text messageText) {
 
   /** A diagnosis has named a cause, or proposed a fix. */
   public static final String FAULT_FOUND = "fault-found";
@@ -37,14 +36,6 @@ public record ScheduleResult(
 
   /** Temporal no longer has the run, and its end was not seen. */
   public static final String LOST = "lost";
-
-  public ScheduleResult {
-    messageText = Text.beside(message, messageText);
-  }
-
-  public ScheduleResult(Instant at, String state, Optional<String> run, long count, Text message) {
-    this(at, state, run, count, message.english(), message);
-  }
 
   public boolean open() {
     return Stream.of(RunState.values()).anyMatch(it -> !it.ended() && it.word().equals(state));

@@ -3,8 +3,8 @@ package dev.tasuki.protocol.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.record.Target;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * One line of {@code GET /api/v1/schedules}.
  *
  * @param runbook empty for the nightly readiness, as is {@code target}
- * @param note why it is paused, or why it starts nothing
+ * @param noteText why it is paused, or why it starts nothing
  * @param skipped times that were left out since the run before was still open
  * @param missed times that Temporal was away for longer than {@code catch-up}
  * @param results the last ones, the newest first
@@ -32,18 +32,16 @@ public record ScheduleSummary(
     String cron,
     String zone,
     State state,
-    String note,
+    @WithEnglish("note") Text noteText,
     Optional<Instant> next,
     long skipped,
     long missed,
-    @Beside Text noteText,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ScheduleResult> results,
     Optional<Instant> lastSuccess,
     Optional<ScheduleResult> problem,
     long failures,
     Optional<Outlook> outlook) {
   public ScheduleSummary {
-    noteText = Text.beside(note, noteText);
     results = List.copyOf(results);
   }
 
@@ -57,7 +55,7 @@ public record ScheduleSummary(
   /** Whole sentences about what is wrong, and about the next start. */
   public List<Text> warnings() {
     return Stream.of(
-            note.isEmpty() ? problemInWords() : noteText, failuresInWords(), outlookInWords())
+            noteText.isEmpty() ? problemInWords() : noteText, failuresInWords(), outlookInWords())
         .filter(it -> !it.isEmpty())
         .toList();
   }
@@ -95,7 +93,7 @@ public record ScheduleSummary(
   /** What is wrong; empty if nothing is. */
   public Text problemInWords() {
     return problem
-        .map(it -> it.message().isEmpty() ? it.inWords() : it.messageText())
+        .map(it -> it.messageText().isEmpty() ? it.inWords() : it.messageText())
         .orElse(Text.EMPTY);
   }
 
@@ -117,11 +115,7 @@ public record ScheduleSummary(
    *
    * @param needsAttention whether it is meant to need nobody, and will not run that way
    */
-  public record Outlook(boolean needsAttention, String message, @Beside Text messageText) {
-    public Outlook {
-      messageText = Text.beside(message, messageText);
-    }
-  }
+  public record Outlook(boolean needsAttention, @WithEnglish("message") Text messageText) {}
 
   /** How a schedule stands. */
   public enum State {

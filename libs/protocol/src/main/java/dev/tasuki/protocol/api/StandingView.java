@@ -5,8 +5,8 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.view.asked.ScriptCard;
 import dev.tasuki.runs.view.run.RunStatus;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import dev.tasuki.values.type.VisibleText;
 import java.time.Instant;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 /**
  * A standing approval, as every front end shows it. Nothing is escaped.
  *
- * @param says explains the state
+ * @param saysText explains the state
  * @param digest of the request and its revision, so it changes with each suspension
  * @param sections what is fixed, what may vary, and what it may change
  * @param scripts the texts of the scripts that it covers
@@ -28,8 +28,7 @@ public record StandingView(
     String runbook,
     String target,
     StandingJudge.State state,
-    String says,
-    @Beside Text saysText,
+    @WithEnglish("says") Text saysText,
     int revision,
     String digest,
     String requester,
@@ -41,10 +40,6 @@ public record StandingView(
     List<Use> uses,
     boolean mayGrant,
     boolean mayRevoke) {
-  public StandingView {
-    saysText = Text.beside(says, saysText);
-  }
-
   /** The runbook, and its target if it has one. */
   public String subject() {
     return target.equals(Target.none().name()) ? runbook : runbook + " (" + target + ")";
@@ -89,14 +84,13 @@ public record StandingView(
 
   /** A heading and its lines. */
   public record Section(
-      String title, @Beside Text titleText, List<String> lines, @Beside List<Text> lineTexts) {
+      @WithEnglish("title") Text titleText, @WithEnglish("lines") List<Text> lineTexts) {
     public Section {
-      titleText = Text.beside(title, titleText);
-      lineTexts = Text.beside(lines, lineTexts);
+      lineTexts = List.copyOf(lineTexts);
     }
 
     public static Section of(Text title, List<Text> lines) {
-      return new Section(title.english(), title, Text.inEnglish(lines), lines);
+      return new Section(title, lines);
     }
 
     /** The whole lines, with line breaks and invisible characters spelled out. */

@@ -1,7 +1,7 @@
 package dev.tasuki.protocol.api;
 
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Instant;
 
 /**
@@ -12,7 +12,7 @@ import java.time.Instant;
  * @param since when the run was started
  * @param owner the group that owns the target, or else the runbook
  * @param requester who asked for the run, or for the run that started it
- * @param now what the run does or waits for
+ * @param nowText what the run does or waits for
  */
 public record TemporaryMeasure(
     String what,
@@ -23,9 +23,4 @@ public record TemporaryMeasure(
     String run,
     String runbook,
     String state,
-    String now,
-    @Beside Text nowText) {
-  public TemporaryMeasure {
-    nowText = Text.beside(now, nowText);
-  }
-}
+    @WithEnglish("now") Text nowText) {}

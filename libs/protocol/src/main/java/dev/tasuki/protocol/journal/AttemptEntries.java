@@ -59,7 +59,7 @@ public record AttemptEntries(String action, ActionCall call, Optional<String> im
     String result = definite ? "failed" : "unknown";
     return outcome(
         failure.untouched() ? "not-done" : result,
-        failure.code() + " " + failure.message(),
+        failure.code() + " " + failure.messageText().english(),
         failure.auditIds(),
         new TreeMap<>());
   }
@@ -103,9 +103,9 @@ public record AttemptEntries(String action, ActionCall call, Optional<String> im
         switch (answer) {
           case ProbeAnswer.Happened _ -> "happened";
           case ProbeAnswer.DidNotHappen no ->
-              SignedEntries.withReason("did-not-happen", no.because());
+              SignedEntries.withReason("did-not-happen", no.becauseText().english());
           case ProbeAnswer.CannotTell unsure ->
-              SignedEntries.withReason("cannot-tell", unsure.because());
+              SignedEntries.withReason("cannot-tell", unsure.becauseText().english());
         };
     return entry(
         JournalEntry.shortDigest(intentId() + found), "probe", action + ": " + found, Map.of());

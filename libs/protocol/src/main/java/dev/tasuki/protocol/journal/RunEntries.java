@@ -78,7 +78,7 @@ public record RunEntries(
         form.path(),
         Integer.toString(form.revision()),
         "",
-        form.text(),
+        form.promptText().english(),
         Map.of("form", form));
   }
 

@@ -1,8 +1,8 @@
 package dev.tasuki.protocol.library;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,25 +16,23 @@ import java.util.SortedMap;
  * @param runbooks by id; a runbook also changes with a script, block or guard that it uses
  * @param files of the team, with scripts
  * @param origin the commit or bundle that is in force now; absent for folders
- * @param notes what the changes mean for standing approvals
+ * @param noteTexts what the changes mean for standing approvals
  */
 public record ReloadAnswer(
     Changes runbooks,
     Changes files,
     Optional<String> origin,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notes,
-    @Beside List<Text> noteTexts) {
+    @WithEnglish("notes") @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Text> noteTexts) {
   public ReloadAnswer {
-    notes = List.copyOf(notes);
-    noteTexts = Text.beside(notes, noteTexts);
+    noteTexts = List.copyOf(noteTexts);
   }
 
   public ReloadAnswer(Changes runbooks, Changes files, Optional<String> origin) {
-    this(runbooks, files, origin, List.of(), List.of());
+    this(runbooks, files, origin, List.of());
   }
 
   public ReloadAnswer noting(List<Text> texts) {
-    return new ReloadAnswer(runbooks, files, origin, Text.inEnglish(texts), texts);
+    return new ReloadAnswer(runbooks, files, origin, texts);
   }
 
   /** Names, sorted. */

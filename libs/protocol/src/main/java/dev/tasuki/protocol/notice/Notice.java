@@ -2,8 +2,8 @@ package dev.tasuki.protocol.notice;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param alert name of the alert; empty for a file
  * @param runbook id of the runbook that the alert fits; empty for a file
  * @param error code of the reason, if it has one
- * @param why the reason in English, with what to do next
+ * @param whyText the reason, with what to do next
  * @param command that helps
  * @param slackUsers ids of those whom it concerns most
  * @param forOwner if present, it is posted in place of the message of the kind
@@ -23,39 +23,32 @@ public record Notice(
     String alert,
     String runbook,
     Optional<RunbookError> error,
-    String why,
+    @WithEnglish("why") Text whyText,
     String command,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<String>> slackUsers,
-    @Beside Text whyText,
     Optional<OwnerNotice> forOwner) {
-  public Notice {
-    whyText = Text.beside(why, whyText);
-  }
-
   /** One for the installation's own Slack channel. */
   public Notice(
       Kind kind,
       String alert,
       String runbook,
       Optional<RunbookError> error,
-      String why,
+      Text whyText,
       String command,
-      Optional<List<String>> slackUsers,
-      Text whyText) {
-    this(kind, alert, runbook, error, why, command, slackUsers, whyText, Optional.empty());
+      Optional<List<String>> slackUsers) {
+    this(kind, alert, runbook, error, whyText, command, slackUsers, Optional.empty());
   }
 
-  /** One about a schedule. A worker of an earlier release posts only its title, as the reason. */
+  /** One about a schedule. */
   public static Notice ofSchedule(String runbook, OwnerNotice notice) {
     return new Notice(
         Kind.SCHEDULE,
         "",
         runbook,
         Optional.empty(),
-        notice.title().english(),
+        notice.title(),
         "tasuki schedules",
         Optional.empty(),
-        notice.title(),
         Optional.of(notice));
   }
 
@@ -67,7 +60,7 @@ public record Notice(
       Optional<RunbookError> error,
       Text why,
       String command) {
-    this(kind, alert, runbook, error, why.english(), command, Optional.empty(), why);
+    this(kind, alert, runbook, error, why, command, Optional.empty());
   }
 
   /** What does not work. */

@@ -1,7 +1,7 @@
 package dev.tasuki.protocol.notice;
 
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.util.List;
 
 /**
@@ -13,14 +13,7 @@ import java.util.List;
  */
 public record Paged(List<String> groups, List<String> without, List<Failed> failed) {
   /** A group that was not paged, and the cause. */
-  public record Failed(String group, String why, @Beside Text whyText) {
-    public Failed {
-      whyText = Text.beside(why, whyText);
-    }
-
-    public Failed(String group, Text why) {
-      this(group, why.english(), why);
-    }
+  public record Failed(String group, @WithEnglish("why") Text whyText) {
 
     public Text sentence() {
       return Text.of("notice.failed", group, whyText);

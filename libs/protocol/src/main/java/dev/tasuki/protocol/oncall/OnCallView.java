@@ -2,8 +2,8 @@ package dev.tasuki.protocol.oncall;
 
 import dev.tasuki.configuration.policy.OnCallSchedule;
 import dev.tasuki.runs.oncall.Shift;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param until the next hand-over; absent if there is none in the next two weeks
  * @param takeovers those that are not over, oldest first
- * @param problems why the wrong member may be on call, in English
+ * @param problemTexts why the wrong member may be on call
  */
 public record OnCallView(
     String schedule,
@@ -22,14 +22,12 @@ public record OnCallView(
     List<String> backup,
     Optional<Instant> until,
     List<Shift> takeovers,
-    List<String> problems,
-    @Beside List<Text> problemTexts) {
+    @WithEnglish("problems") List<Text> problemTexts) {
   public OnCallView {
     primary = List.copyOf(primary);
     backup = List.copyOf(backup);
     takeovers = List.copyOf(takeovers);
-    problems = List.copyOf(problems);
-    problemTexts = Text.beside(problems, problemTexts);
+    problemTexts = List.copyOf(problemTexts);
   }
 
   public static OnCallView of(OnCallSchedule schedule, Instant now) {
@@ -39,7 +37,6 @@ public record OnCallView(
         schedule.backup(now),
         schedule.nextHandOver(now),
         schedule.outside().takeovers().stream().filter(one -> one.until().isAfter(now)).toList(),
-        Text.inEnglish(schedule.problems(now)),
         schedule.problems(now));
   }
 

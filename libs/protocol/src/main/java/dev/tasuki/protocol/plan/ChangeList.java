@@ -73,7 +73,6 @@ public record ChangeList(String heading, List<ChangeRow> rows, List<String> runb
         one.action(),
         one.risk(),
         one.gate(),
-        one.undo(),
         one.undoText(),
         shared,
         one.undoTitles(),

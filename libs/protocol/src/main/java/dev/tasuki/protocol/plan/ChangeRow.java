@@ -91,7 +91,7 @@ public record ChangeRow(
     if (why.isPresent()) {
       return Text.of("planned.undo.none", why.get().in(language)).in(language);
     }
-    if (change.undo().isEmpty() || change.undoText().equals(Text.of("value.none"))) {
+    if (change.undoText().isEmpty() || change.undoText().equals(Text.of("value.none"))) {
       return Text.of("planned.undo.unknown").in(language);
     }
     // An older starter sends no titles.

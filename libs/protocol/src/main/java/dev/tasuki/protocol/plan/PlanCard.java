@@ -143,8 +143,8 @@ public record PlanCard(
   }
 
   private static List<String> rules(PlannedGate gate, Locale language) {
-    if (gate.nobody().isPresent()) {
-      return List.of(Text.of("planned.nobody", gate.nobodyText()).in(language));
+    if (gate.nobodyText().isPresent()) {
+      return List.of(Text.of("planned.nobody", gate.nobodyText().get()).in(language));
     }
     List<String> rules = new ArrayList<>();
     for (List<String> groups : gate.approvals().stream().distinct().toList()) {

@@ -58,7 +58,6 @@ public final class PlannedChanges {
         PlannedSteps.risk(action, facts).word(),
         ConnectionTests.gated(placed)
             .flatMap(gated -> ConnectionTests.gateOf(gated).map(gate -> shown(gated, gate.ask()))),
-        undo.english(),
         undo,
         conditions.open(),
         undoTitles(placed, action, facts),

@@ -1,8 +1,8 @@
 package dev.tasuki.runs.oncall;
 
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -12,17 +12,12 @@ import java.util.Optional;
  * What a worker last read of a schedule in PagerDuty.
  *
  * @param id of the schedule in PagerDuty
- * @param failure why it cannot be read now, in English; the entries are then from before
+ * @param failureText why it cannot be read now; the entries are then from before
  */
 public record PagerShifts(
-    String id, List<Entry> entries, Optional<String> failure, @Beside Text failureText) {
+    String id, List<Entry> entries, @WithEnglish("failure") Optional<Text> failureText) {
   public PagerShifts {
     entries = List.copyOf(entries);
-    failureText = Text.beside(failure.orElse(""), failureText);
-  }
-
-  public PagerShifts(String id, List<Entry> entries, Optional<Text> failure) {
-    this(id, entries, failure.map(Text::english), failure.orElse(Text.EMPTY));
   }
 
   /**

@@ -71,11 +71,7 @@ public record Pause(
     if (by.equals(BY_CANCELLATION)) {
       return CANCELLED;
     }
-    if (reason.equals(Switchboard.LOST.english())) {
-      return Switchboard.LOST;
-    }
-    // Earlier releases stored other words for the pause after a loss.
-    return by.equals(Switchboard.LOST_BY) ? Text.unkeyed(reason) : Text.literal(reason);
+    return reason.equals(Switchboard.LOST.english()) ? Switchboard.LOST : Text.literal(reason);
   }
 
   /** The same, with the command that resumes it. A long reason must not push that out of a line. */

@@ -1,14 +1,11 @@
 package dev.tasuki.runs.view;
 
-import dev.tasuki.runs.view.parts.HeldStep;
-import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,8 +20,7 @@ public final class NowText {
    * with titles.
    */
   public static Text forLists(RunView view) {
-    return Text.beside(
-        view.progress().nowText().english(), StepTitles.of(view).in(view.progress().nowText()));
+    return StepTitles.of(view).in(view.progress().nowText()).withEnglish(view.progress().now());
   }
 
   /** What {@link #forLists} has made, as users read it. */
@@ -58,37 +54,7 @@ public final class NowText {
     }
     boolean works =
         Stream.of("now.runs", "now.undoes").anyMatch(key -> now.argumentOf(key, 0).isPresent());
-    if (works) {
-      return working(view, language, shown);
-    }
-    boolean reworded = isJapanese(language) && view.state() != RunState.PAUSED;
-    return reworded && now.isUnkeyed() ? ofEarlierRelease(view, language, shown) : shown.apply(now);
-  }
-
-  /**
-   * An earlier release has stored only English, so the line is made from what the run waits for.
-   */
-  private static String ofEarlierRelease(
-      RunView view, Locale language, Function<Text, String> shown) {
-    if (view.state() == RunState.HELD && !view.open().held().isEmpty()) {
-      HeldStep first = view.open().held().getFirst();
-      return shown.apply(Text.of("now.held", first.path(), String.join(", ", first.wayWords())));
-    }
-    if (!view.open().approvals().isEmpty()) {
-      OpenApproval first = view.open().approvals().getFirst();
-      return first.approved().isEmpty()
-          ? Text.of("view.now.asks", groups(first.missing()), first.ask()).in(language)
-          : Text.of(
-                  "view.now.asks.more",
-                  groups(first.missing()),
-                  first.ask(),
-                  first.given(),
-                  first.approvals().size())
-              .in(language);
-    }
-    return view.steps().stream().anyMatch(NowText::underWay)
-        ? working(view, language, shown)
-        : Text.of("view.now.begins").in(language);
+    return works ? working(view, language, shown) : shown.apply(now);
   }
 
   private static String working(RunView view, Locale language, Function<Text, String> shown) {
@@ -119,12 +85,5 @@ public final class NowText {
       case UNKNOWN -> step.ended().isEmpty();
       case PENDING, DONE, SKIPPED, FAILED, TIMED_OUT, DENIED, HELD, NOT_RUN -> false;
     };
-  }
-
-  private static String groups(List<List<String>> approvals) {
-    return approvals.stream()
-        .map(groups -> String.join("/", groups))
-        .distinct()
-        .collect(Collectors.joining(", "));
   }
 }

@@ -23,9 +23,7 @@ public final class RefusalLines {
     if (field(refusal).isPresent() || lines.equals(List.of(english))) {
       return List.of(refusal);
     }
-    if (refusal.isUnkeyed() || !known) {
-      return lines.stream().map(refusal.isUnkeyed() ? Text::unkeyed : Text::literal).toList();
-    }
+
     List<String> japanese = lines(refusal.in(Locale.JAPANESE));
     if (japanese.size() != lines.size() || japanese.equals(lines)) {
       return lines.stream().map(Text::literal).toList();

@@ -70,11 +70,10 @@ public final class ShownSteps {
             text,
             "",
             StepState.SKIPPED,
-            "",
+            Text.EMPTY,
             0,
             Optional.empty(),
-            Optional.empty(),
-            Text.EMPTY);
+            Optional.empty());
     return new StepHeading(none, 0, TerminalText.line(text));
   }
 

@@ -1,8 +1,8 @@
 package dev.tasuki.runs.view;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param depth 0 for a step of the body
  * @param kind the language's key, such as {@code action}
  * @param action of an action step; otherwise empty
- * @param detail what a person should know of its state in one line: result, progress, reason of
+ * @param detailText what a person should know of its state in one line: result, progress, reason of
  *     failure
  * @param link the page of the workflow that the step started last, in Temporal's Web UI
  * @param omitted why responders are not shown it
@@ -28,11 +28,10 @@ public record StepView(
     String title,
     String action,
     StepState state,
-    String detail,
+    @WithEnglish("detail") Text detailText,
     int attempts,
     Optional<Instant> started,
     Optional<Instant> ended,
-    @Beside Text detailText,
     Optional<String> link,
     @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         Optional<Omission> omitted) {
@@ -45,7 +44,6 @@ public record StepView(
       List.of(Text.of("guards.reading"), Text.of("run.preparing"), Text.of("evidence.storing"));
 
   public StepView {
-    detailText = Text.beside(detail, detailText);
     // It comes from a history, and goes into web pages and terminals.
     link = link.filter(url -> url.matches("https?://[^\\p{C}\\s]+"));
   }
@@ -58,11 +56,10 @@ public record StepView(
       String title,
       String action,
       StepState state,
-      String detail,
+      Text detailText,
       int attempts,
       Optional<Instant> started,
-      Optional<Instant> ended,
-      Text detailText) {
+      Optional<Instant> ended) {
     this(
         path,
         depth,
@@ -70,13 +67,16 @@ public record StepView(
         title,
         action,
         state,
-        detail,
+        detailText,
         attempts,
         started,
         ended,
-        detailText,
         Optional.empty(),
         Optional.empty());
+  }
+
+  public String detail() {
+    return detailText.english();
   }
 
   /** Whether nobody has named it, and nothing is wrong with it: users need not see it. */
@@ -129,19 +129,7 @@ public record StepView(
   /** The same step with another line of detail. */
   public StepView withDetail(Text text) {
     return new StepView(
-        path,
-        depth,
-        kind,
-        title,
-        action,
-        state,
-        text.english(),
-        attempts,
-        started,
-        ended,
-        text,
-        link,
-        omitted);
+        path, depth, kind, title, action, state, text, attempts, started, ended, link, omitted);
   }
 
   /** The same step in a run that has ended, where nothing is pending any more. */
@@ -157,11 +145,10 @@ public record StepView(
         title,
         action,
         last,
-        detail,
+        detailText,
         attempts,
         started,
         ended,
-        detailText,
         link,
         omitted);
   }
@@ -174,11 +161,10 @@ public record StepView(
         title,
         action,
         state,
-        detail,
+        detailText,
         attempts,
         started,
         ended,
-        detailText,
         link,
         reason);
   }

@@ -33,8 +33,7 @@ final class RunDisplayTest {
   private static StepView step(
       String path, int depth, String kind, String title, StepState state, Text detail) {
     Optional<Instant> started = Optional.of(START).filter(_ -> state != PENDING);
-    return new StepView(
-        path, depth, kind, title, "", state, detail.english(), 1, started, started, detail);
+    return new StepView(path, depth, kind, title, "", state, detail, 1, started, started);
   }
 
   private static StepView step(String title, StepState state, Text detail) {

@@ -73,10 +73,8 @@ final class FixOfferTest {
         new TreeMap<>(),
         new TreeMap<>(),
         List.of(),
-        undo,
-        Fidelity.FULL,
-        List.of(),
-        Text.EMPTY);
+        Text.literal(undo),
+        Fidelity.FULL);
   }
 
   private static RunView openedFromAFinding() {

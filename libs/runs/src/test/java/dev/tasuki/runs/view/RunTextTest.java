@@ -88,7 +88,7 @@ class RunTextTest {
     return new HeldStep(
         "drain",
         1,
-        "frozen",
+        Text.literal("frozen"),
         "TSK431",
         false,
         List.of(ways),
@@ -97,8 +97,7 @@ class RunTextTest {
         new TreeMap<>(),
         List.of(),
         List.of(),
-        false,
-        Text.EMPTY);
+        false);
   }
 
   @Test
@@ -135,7 +134,7 @@ class RunTextTest {
         new HeldStep(
             "drain",
             1,
-            "frozen",
+            Text.literal("frozen"),
             "TSK431",
             unknown,
             ways,
@@ -144,8 +143,7 @@ class RunTextTest {
             new TreeMap<>(),
             List.of(),
             List.of(),
-            false,
-            Text.EMPTY);
+            false);
     RunText text = new RunText(new RunText.Style(language, false, ZoneOffset.UTC));
     assertThat(text.render(stopped(RunState.HELD, "held", held), NOW))
         .contains(ways.stream().map(way -> "tasuki " + way.word() + " ").toList());
@@ -252,21 +250,14 @@ class RunTextTest {
             new OpenForm(
                 "pick",
                 1,
-                "Which nodes?\n" + "Read on.\n".repeat(100) + "  Never n3.",
+                Text.literal("Which nodes?\n" + "Read on.\n".repeat(100) + "  Never n3."),
                 List.of("@sre"),
                 List.of(
                     new AskedField(
-                        "nodes",
-                        "list of name",
-                        "",
-                        true,
-                        List.of(),
-                        List.of("n1", "n2"),
-                        Text.EMPTY)),
+                        "nodes", "list of name", Text.EMPTY, true, List.of(), List.of("n1", "n2"))),
                 List.of("the lights are on"),
                 START,
-                Optional.of(START.plusSeconds(60)),
-                Text.EMPTY)));
+                Optional.of(START.plusSeconds(60)))));
     json.put("locks", List.of(new RunLock("prod-a/nodes", false, "", START, Optional.empty(), 0)));
     String text = english(ZoneOffset.UTC).render(Json.convert(json, RunView.class), NOW);
     assertThat(text)
@@ -290,8 +281,7 @@ class RunTextTest {
   private static StepView step(
       String path, int depth, String kind, String title, StepState state, Text detail) {
     Optional<Instant> never = Optional.empty();
-    return new StepView(
-        path, depth, kind, title, "", state, detail.english(), 0, never, never, detail);
+    return new StepView(path, depth, kind, title, "", state, detail, 0, never, never);
   }
 
   @Test

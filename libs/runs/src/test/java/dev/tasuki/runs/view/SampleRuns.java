@@ -58,11 +58,9 @@ public final class SampleRuns {
                             Risk.DISRUPTIVE,
                             sorted("node", "ip-10-0-1-7", "grace", "PT1M"),
                             sorted("uid", "6c1f"),
-                            List.of("evicts 7 pods, 2 of them of shop/api"),
-                            "kubernetes.uncordon",
-                            Fidelity.FULL,
-                            List.of(),
-                            Text.EMPTY),
+                            List.of(Text.literal("evicts 7 pods, 2 of them of shop/api")),
+                            Text.literal("kubernetes.uncordon"),
+                            Fidelity.FULL),
                         new CoveredStep(
                             "replace-instance",
                             "aws.asg.replace-instance",
@@ -70,10 +68,8 @@ public final class SampleRuns {
                             sorted("instance", "i-0abc"),
                             sorted(),
                             List.of(),
-                            "",
-                            Fidelity.NONE,
-                            List.of(),
-                            Text.EMPTY))));
+                            Text.EMPTY,
+                            Fidelity.NONE))));
     return view(
         "KubeNodeNotReady: node ip-10-0-1-7 is not ready",
         RunState.WAITING,
@@ -90,11 +86,10 @@ public final class SampleRuns {
                 "",
                 "",
                 StepState.WAITING,
-                "asked @platform-sre",
+                Text.literal("asked @platform-sre"),
                 0,
                 Optional.of(START.plusSeconds(61)),
-                Optional.empty(),
-                Text.EMPTY),
+                Optional.empty()),
             new StepView(
                 "drain",
                 1,
@@ -102,11 +97,10 @@ public final class SampleRuns {
                 "",
                 "kubernetes.drain-node",
                 StepState.PENDING,
-                "",
+                Text.EMPTY,
                 0,
                 Optional.empty(),
-                Optional.empty(),
-                Text.EMPTY)));
+                Optional.empty())));
   }
 
   public static RunView held() {
@@ -140,7 +134,7 @@ public final class SampleRuns {
             new HeldStep(
                 "replace-instance",
                 1,
-                "the worker was lost and the group cannot be read",
+                Text.literal("the worker was lost and the group cannot be read"),
                 "TSK408",
                 true,
                 List.of(WayOn.RETRY, WayOn.DONE, WayOn.UNDO, WayOn.ABORT),
@@ -149,8 +143,7 @@ public final class SampleRuns {
                 new TreeMap<>(),
                 List.of(),
                 List.of(),
-                false,
-                Text.EMPTY)),
+                false)),
         List.of(
             step("cordon", 0, "action", "", "kubernetes.cordon", 70, 71, 2),
             step("drain", 0, "action", "", "kubernetes.drain-node", 71, 4500, 1)));
@@ -172,11 +165,10 @@ public final class SampleRuns {
         title,
         action,
         StepState.DONE,
-        "",
+        Text.EMPTY,
         attempts,
         Optional.of(START.plusSeconds(from)),
-        Optional.of(START.plusSeconds(to)),
-        Text.EMPTY);
+        Optional.of(START.plusSeconds(to)));
   }
 
   public static RunView view(
@@ -209,12 +201,9 @@ public final class SampleRuns {
         new RunProgress(
             state,
             Optional.empty(),
-            wrong,
-            now,
-            List.of("Slack does not answer; the run goes on without it"),
-            Text.EMPTY,
-            Text.EMPTY,
-            List.of(),
+            Text.literal(wrong),
+            Text.literal(now),
+            List.of(Text.literal("Slack does not answer; the run goes on without it")),
             List.of()),
         new OpenItems(requests, held, List.of(), List.of()),
         changes,

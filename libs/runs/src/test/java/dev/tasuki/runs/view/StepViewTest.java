@@ -20,11 +20,10 @@ final class StepViewTest {
         "",
         "",
         state,
-        "",
+        Text.EMPTY,
         0,
         Optional.empty(),
-        Optional.empty(),
-        Text.EMPTY);
+        Optional.empty());
   }
 
   @Test
@@ -80,11 +79,10 @@ final class StepViewTest {
             path + " local",
             action,
             StepState.DONE,
-            "",
+            Text.EMPTY,
             1,
             Optional.empty(),
-            Optional.empty(),
-            Text.EMPTY);
+            Optional.empty());
     assertThat(StepHeading.text(step, Locale.ENGLISH)).isEqualTo(heading);
   }
 }

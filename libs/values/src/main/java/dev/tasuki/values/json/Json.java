@@ -9,9 +9,11 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.tasuki.values.message.EnglishFields;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -38,6 +40,7 @@ public class Json {
                       .build())
               .addModule(new Jdk8Module())
               .addModule(new JavaTimeModule())
+              .addModule(EnglishFields.module())
               .defaultPropertyInclusion(
                   JsonInclude.Value.construct(
                       JsonInclude.Include.NON_ABSENT, JsonInclude.Include.ALWAYS))
@@ -70,15 +73,32 @@ public class Json {
 
   /** The canonical text of a value. */
   public static String write(Object value) {
+    return write(MAPPER.writer(), value);
+  }
+
+  private static String write(ObjectWriter writer, Object value) {
     try {
-      return MAPPER.writeValueAsString(value);
+      return writer.writeValueAsString(value);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("cannot be written as JSON: " + value.getClass(), e);
     }
   }
 
   /**
-   * Reads text written by {@link #write}.
+   * Writes what only Tasuki reads again, such as a value in a history. It leaves out the English of
+   * a text that is marked {@link dev.tasuki.values.message.WithEnglish}.
+   */
+  public static ObjectWriter storing() {
+    return EnglishFields.forStoring(MAPPER.writer());
+  }
+
+  /** The text of a value as {@link #storing} writes it. */
+  public static String stored(Object value) {
+    return write(storing(), value);
+  }
+
+  /**
+   * Reads text written by {@link #write} or {@link #stored}.
    *
    * @throws IllegalArgumentException when the text is no JSON of that type; the message holds none
    *     of the text

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.google.common.primitives.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -37,14 +38,23 @@ public final class PackedJson {
 
   public static Parts parts(Object value) {
     Map<String, Integer> numbers = new LinkedHashMap<>();
-    long rest = body(value, numbers).length;
+    long rest = body(value, Json.mapper().writer(), numbers).length;
     return new Parts(List.copyOf(numbers.keySet()), rest);
   }
 
   /** Returns the list of the shared texts, a line break, and the value with their numbers. */
   public static byte[] json(Object value) {
+    return json(value, Json.mapper().writer());
+  }
+
+  /** Packs a value as {@link Json#storing} writes it. */
+  public static String of(Object value) {
+    return pack(json(value, Json.storing()));
+  }
+
+  private static byte[] json(Object value, ObjectWriter writer) {
     Map<String, Integer> numbers = new LinkedHashMap<>();
-    byte[] body = body(value, numbers);
+    byte[] body = body(value, writer, numbers);
     try {
       return Bytes.concat(
           Json.mapper().writeValueAsBytes(numbers.keySet()), new byte[] {'\n'}, body);
@@ -53,7 +63,7 @@ public final class PackedJson {
     }
   }
 
-  private static byte[] body(Object value, Map<String, Integer> numbers) {
+  private static byte[] body(Object value, ObjectWriter writer, Map<String, Integer> numbers) {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     try (JsonGenerator sharing =
         new JsonGeneratorDelegate(Json.mapper().createGenerator(body), false) {
@@ -64,7 +74,7 @@ public final class PackedJson {
                 shared ? MARK + numbers.computeIfAbsent(text, _ -> numbers.size()) : text);
           }
         }) {
-      Json.mapper().writeValue(sharing, value);
+      writer.writeValue(sharing, value);
       return body.toByteArray();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * The sentences of {@link Text}, in {@code NAME_en.properties} and {@code NAME_ja.properties} of
@@ -19,7 +18,7 @@ import java.util.stream.Stream;
 final class Bundles {
   static final String FOLDER = "/dev/tasuki/texts/message/";
 
-  static final String PROBLEM_FOLDER = "/dev/tasuki/texts/problem/";
+  private static final String PROBLEM_FOLDER = "/dev/tasuki/texts/problem/";
 
   private static final String LABEL_FOLDER = "/dev/tasuki/texts/label/";
 
@@ -47,80 +46,71 @@ final class Bundles {
           "temporal",
           "workflows");
 
-  /**
-   * Whole sentences that earlier releases stored as English, so {@link Sentences} matches them too.
-   * Before you reword one, copy it to {@code released}.
-   */
-  static final List<String> MATCHED =
+  /** What runs store, and programs send to each other. */
+  private static final List<String> MESSAGES =
       List.of(
-          "sentences",
-          "runs",
-          "handlers",
-          "progress",
-          "switches",
-          "coordination",
-          "sandbox",
-          "histories",
-          "causes",
-          "awsactions",
-          "alerts",
-          "workloads",
-          "calls",
-          "callers",
-          "diagnosis-actions",
-          "probes",
           "accounts",
-          "requests",
-          "journal",
-          "slack",
-          "systems",
-          "tests",
-          "drills",
-          "catalogue",
-          "oncall",
-          "released");
-
-  /** Parts of sentences, which it matches inside of others. */
-  static final List<String> MATCHED_PARTS = List.of("phrases", "released-parts");
-
-  /** Found by key only. */
-  private static final List<String> KEYED =
-      List.of(
+          "alerts",
           "api",
           "applications",
           "attachments",
-          "bound",
-          "values",
           "aws-causes",
           "aws-side",
+          "awsactions",
+          "bound",
+          "callers",
+          "calls",
           "capacity",
+          "catalogue",
+          "causes",
           "console",
+          "coordination",
           "delayed",
-          "repeated",
           "diagnosis",
+          "diagnosis-actions",
           "diagnosis-objects",
-          "gitops",
-          "kubeconfig",
-          "plugin-code",
-          "pinned",
-          "render",
-          "pull-requests",
-          "render-programs",
-          "scheduled",
-          "script-pods",
-          "script-output",
-          "script-shell",
-          "ssh",
-          "standing",
-          "targets",
-          "updaters",
-          "temporal",
+          "drills",
           "effects",
           "executions",
           "failover",
+          "gitops",
+          "handlers",
+          "histories",
           "incidents",
+          "journal",
+          "kubeconfig",
+          "oncall",
+          "phrases",
+          "pinned",
+          "plugin-code",
+          "probes",
+          "progress",
+          "pull-requests",
+          "render",
+          "render-programs",
+          "repeated",
+          "requests",
+          "retired",
+          "runs",
+          "sandbox",
+          "scheduled",
+          "script-output",
+          "script-pods",
+          "script-shell",
+          "sentences",
+          "slack",
+          "ssh",
+          "standing",
           "steps",
-          "workflows");
+          "switches",
+          "systems",
+          "targets",
+          "temporal",
+          "tests",
+          "updaters",
+          "values",
+          "workflows",
+          "workloads");
 
   /**
    * What front ends show at once. The keys of a file begin with its name, so a command reads only
@@ -157,9 +147,6 @@ final class Bundles {
           "tools",
           "view",
           "web");
-
-  private static final List<String> MESSAGES =
-      Stream.of(MATCHED, MATCHED_PARTS, KEYED).flatMap(List::stream).toList();
 
   private static final Language ENGLISH = new Language("_en.properties");
   private static final Language JAPANESE = new Language("_ja.properties");

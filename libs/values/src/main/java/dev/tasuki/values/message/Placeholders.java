@@ -4,7 +4,6 @@ import java.text.ChoiceFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -43,15 +42,14 @@ final class Placeholders {
         return Optional.empty();
       }
     }
-    return Optional.of(fill(sentence, arguments::get, arguments::get));
+    return Optional.of(filled(sentence, arguments));
   }
 
-  /** Puts {@code data} into the holes {@code {0}}, and {@code texts} into {@code {+0}}. */
-  static String fill(String sentence, IntFunction<String> data, IntFunction<String> texts) {
+  private static String filled(String sentence, List<String> arguments) {
     StringBuilder filled = new StringBuilder();
     int copied = 0;
     for (Hole hole : holes(sentence)) {
-      String value = (hole.isText() ? texts : data).apply(hole.argument());
+      String value = arguments.get(hole.argument());
       int start = hole.start();
       int end = hole.end();
       if (hole.isText()) {

@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,19 +26,9 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>A key stands in one pair of the files that {@link Bundles} lists. Write it, or at least its
- * beginning, as a string literal, so that {@code TextKeysTest} can check it. Keys are stored in
- * histories: reword a sentence freely, but use a new key if its arguments change.
- *
- * <p>A stored record keeps its English field, which older builds and programs read, and has the
- * text {@link Beside} it:
- *
- * <pre>{@code
- * record Held(String why, @Beside Text whyText) {
- *   Held {
- *     whyText = Text.beside(why, whyText);
- *   }
- * }
- * }</pre>
+ * beginning, as a string literal, so that {@code TextKeysTest} can check it. Histories store keys:
+ * reword a sentence freely, but use a new key if its arguments change, and move the old one to
+ * {@code message/retired}. {@link WithEnglish} gives programs the English of a record's text.
  */
 public final class Text {
   /** Says nothing. */
@@ -95,8 +84,8 @@ public final class Text {
   }
 
   /**
-   * English that was stored without its key, as earlier releases did. Only this kind is translated
-   * by matching ({@link Sentences}).
+   * English that was stored without its key, as earlier releases did. It is shown as it is. Unlike
+   * a {@link #literal}, it adds no field to the JSON of a record, which so keeps its digest.
    */
   public static Text unkeyed(String english) {
     return english.isEmpty() ? EMPTY : new Text(List.of(TextForm.UNKEYED, english), english);
@@ -109,14 +98,6 @@ public final class Text {
    */
   public static Text ofContract(String english) {
     return ContractTexts.find(english).orElseGet(() -> literal(english));
-  }
-
-  /**
-   * The same for a contract that a run has pinned, which an earlier release may have worded
-   * differently.
-   */
-  public static Text ofPinnedContract(String english) {
-    return ContractTexts.find(english).orElseGet(() -> unkeyed(english));
   }
 
   /** A sentence that comes in both languages. If its Japanese is empty, the English is shown. */
@@ -148,21 +129,6 @@ public final class Text {
         : new Text(form(TextForm.SENTENCES, sentences), String.join("; ", inEnglish(sentences)));
   }
 
-  /** The text of a stored English field. An older build stored none, which gives an unkeyed one. */
-  public static Text beside(String english, @Nullable Text stored) {
-    return stored == null || stored.isUnkeyed() ? unkeyed(english) : new Text(stored.form, english);
-  }
-
-  /** The same for a list. */
-  public static List<Text> beside(List<String> english, @Nullable List<Text> stored) {
-    if (stored == null || stored.size() != english.size()) {
-      return english.stream().map(Text::unkeyed).toList();
-    }
-    return IntStream.range(0, english.size())
-        .mapToObj(at -> beside(english.get(at), stored.get(at)))
-        .toList();
-  }
-
   /** The English of each. */
   public static List<String> inEnglish(List<Text> texts) {
     return texts.stream().map(Text::english).toList();
@@ -183,6 +149,19 @@ public final class Text {
     return english;
   }
 
+  /**
+   * The same text with this English, where those very words were stored or signed. {@link #EMPTY}
+   * gives an {@link #unkeyed} one.
+   */
+  public Text withEnglish(String words) {
+    return isUnkeyed() ? unkeyed(words) : new Text(form, words);
+  }
+
+  /** Whether its form gives the same English again, which that of a cut text may not. */
+  boolean isWholeWithoutEnglish() {
+    return TextForm.english(form).filter(english::equals).isPresent();
+  }
+
   /** In Japanese for {@code ja}; in English otherwise, or if a key is unknown. Not escaped. */
   public String in(Locale language) {
     return Bundles.isJapanese(language) ? in(language, UnaryOperator.identity()) : english;
@@ -195,7 +174,7 @@ public final class Text {
    */
   public String in(Locale language, UnaryOperator<String> times) {
     return isUnkeyed()
-        ? times.apply(Sentences.in(english, language))
+        ? times.apply(english)
         : TextForm.render(form, language, times).orElse(english);
   }
 
@@ -297,6 +276,9 @@ public final class Text {
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   static Text read(Object form) {
+    if (form instanceof Text joined) {
+      return joined;
+    }
     if (form instanceof Map<?, ?> both && both.get("en") instanceof String english) {
       return translated(english, Objects.toString(both.get("ja"), ""));
     }

@@ -44,10 +44,9 @@ final class TextForm {
     Optional<String> first = arguments.stream().findFirst();
     String key = String.valueOf(list.getFirst());
     return switch (key) {
-      case UNKEYED -> first.map(english -> Sentences.part(english, language)).map(times);
       case JOINED -> first.map(by -> String.join(by, arguments.subList(1, arguments.size())));
       case SENTENCES -> arguments.stream().reduce((said, next) -> ended(said, language) + next);
-      case TIME -> first.map(times);
+      case UNKEYED, TIME -> first.map(times);
       case TRANSLATED ->
           Bundles.isJapanese(language)
               ? arguments.stream()

@@ -69,7 +69,7 @@ class TextKeysTest {
     assertThat(wrongCalls(sources())).isEmpty();
   }
 
-  /** The other files have the sentences of contracts and of old histories. */
+  /** The wording of a contract finds its key, and only stored texts have the retired ones. */
   @Test
   void everySentenceIsUsed() throws IOException {
     Set<String> named = new HashSet<>();
@@ -78,7 +78,7 @@ class TextKeysTest {
     }
 
     assertThat(files(BUNDLES, "_en.properties"))
-        .filteredOn(file -> !file.getFileName().toString().matches("(error|released|catalogue).*"))
+        .filteredOn(file -> !file.getFileName().toString().matches("(retired|catalogue).*"))
         .flatMap(file -> read(file).stringPropertyNames())
         .isNotEmpty()
         .filteredOn(key -> !isNamed(key, named))

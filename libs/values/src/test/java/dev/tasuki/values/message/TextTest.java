@@ -10,16 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class TextTest {
-  record Stored(String why, @Beside Text whyText, List<String> lines, @Beside List<Text> texts) {
-    Stored {
-      whyText = Text.beside(why, whyText);
-      texts = Text.beside(lines, texts);
-    }
-  }
 
   record Found(
       @BothLanguages Text summary,
@@ -69,46 +61,17 @@ class TextTest {
   }
 
   @Test
-  void onlyUnkeyedEnglishIsMatched() {
+  void englishWithoutAKeyIsNeverTranslated() {
     assertThat(Text.literal("evicts 2 pods").in(JAPANESE)).isEqualTo("evicts 2 pods");
     assertThat(Text.of("undo.none-because", "evicts 2 pods").in(JAPANESE))
         .isEqualTo("なし: evicts 2 pods");
-    assertThat(Text.unkeyed("evicts 2 pods").in(JAPANESE)).startsWith("Pod 2 個");
+    assertThat(Text.unkeyed("evicts 2 pods").in(JAPANESE)).isEqualTo("evicts 2 pods");
   }
 
   @Test
   void aMissingKeyOrArgumentIsAMistakeOfTheCaller() {
     assertThatIllegalArgumentException().isThrownBy(() -> Text.of("no.such.key"));
     assertThatIllegalArgumentException().isThrownBy(() -> Text.of("drain.evicts"));
-  }
-
-  @Test
-  void itIsStoredBesideTheEnglishAndReadAgain() {
-    Text why = Text.of("drain.evicts", 2);
-    List<Text> lines = List.of(Text.literal("a"), Text.unkeyed("b"));
-    Stored stored = new Stored(why.english(), why, Text.inEnglish(lines), lines);
-    assertThat(Json.write(stored))
-        .isEqualTo(
-            """
-            {"why":"evicts 2 pods","whyText":["drain.evicts","2"],\
-            "lines":["a","b"],"texts":["a",["?","b"]]}\
-            """);
-    assertThat(Json.read(Json.write(stored), Stored.class)).isEqualTo(stored);
-  }
-
-  @Test
-  void aRecordOfAnOlderBuildIsTranslatedAndWrittenAgainAsItWas() {
-    String old = "{\"why\":\"evicts 2 pods\",\"lines\":[\"a\",\"\"]}";
-    Stored read = Json.read(old, Stored.class);
-    assertThat(read.whyText().in(JAPANESE)).startsWith("Pod 2 個");
-    assertThat(Json.write(read)).isEqualTo(old);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"[\"later\"]", "[\"none\",[\"later\"]]", "[\"none\"]", "[]", "{}"})
-  void whatAnotherBuildWroteIsShownAsItsEnglish(String form) {
-    Stored read = Json.read("{\"why\":\"as stored\",\"whyText\":" + form + "}", Stored.class);
-    assertThat(read.whyText().in(JAPANESE)).isEqualTo("as stored");
   }
 
   @Test

@@ -30,18 +30,13 @@ class ErrorTextTest {
   }
 
   @Test
-  void whatIsWrongWithParametersIsSaidInTheWordsOfProblems() {
-    assertThat(
-            ErrorText.of(
-                RunbookError.PARAMETER_INVALID,
-                Text.unkeyed(
-                    "parameter pause is \"90\", expected a duration with its unit: \"90s\""),
-                Locale.JAPANESE))
-        .isEqualTo("パラメーター pause が「90」になっています。期待する値: 単位付きの時間（例: 90s）");
+  void theEnglishOfAnEarlierReleaseIsIntroducedInTheSameWay() {
+    assertThat(ErrorText.of(RunbookError.NOT_APPROVER, Text.unkeyed("ask @sre"), Locale.JAPANESE))
+        .isEqualTo("判断できるグループのどれにも入っていません。 (ask @sre)");
   }
 
   @Test
-  void anExceptionWithAKeyNeedsNoMatching() {
+  void anExceptionWithAKeyIsTranslatedWhole() {
     RunbookException refused =
         new RunbookException(RunbookError.BUNDLE_REFUSED, Text.of("bundle.not-found", "a. b"));
 

@@ -108,7 +108,7 @@ public record StatusForms(Visit visit, boolean executes, List<String> targets) {
           offered(
               form(UserCommand.RESUME_SCHEDULE, "web.resume")
                   .carrying("name", schedule.id())
-                  .carrying("seen", schedule.note()));
+                  .carrying("seen", schedule.noteText().english()));
       case PENDING, REFUSED -> List.of();
     };
   }

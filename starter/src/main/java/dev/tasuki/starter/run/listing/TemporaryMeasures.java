@@ -68,7 +68,6 @@ public final class TemporaryMeasures {
         run.id(),
         run.run().getWorkflowType(),
         run.state(),
-        now.english(),
         now);
   }
 }

@@ -322,10 +322,9 @@ public final class RestoreWatch {
             "",
             run.runbook(),
             Optional.empty(),
-            forgottenRun.text().in(configuration.language()),
+            Text.literal(forgottenRun.text().in(configuration.language())),
             "tasuki audit --run " + run.id(),
-            Optional.of(users),
-            Text.EMPTY),
+            Optional.of(users)),
         List.of(KIND, run.id()));
   }
 

@@ -29,7 +29,9 @@ record AnswerDialog(RunService service) {
     OpenForm form = form(visit, view);
     List<Block> blocks =
         new ArrayList<>(
-            List.of(HeldDialog.about(visit, view, SlackText.lines(form.text(), 2_600))));
+            List.of(
+                HeldDialog.about(
+                    visit, view, SlackText.lines(form.promptText().english(), 2_600))));
     // The text of a checkbox is cut after 75 characters, so each item is the label of its own.
     for (int item = 1; item <= form.checklist().size(); item++) {
       blocks.add(

@@ -227,8 +227,9 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
                     SlackText.date(request.expires()))));
     view.open().forms().stream()
         .filter(form -> Quorum.inAny(visit.person(), form.who()))
-        .forEach(
-            form -> needs.add(visit.text("dialog.home.form", SlackText.line(form.text(), 200))));
+        .forEach(form ->
+            needs.add(
+                visit.text("dialog.home.form", SlackText.line(form.promptText().english(), 200))));
     view.open().held().stream()
         .filter(held -> ours && !Stopped.frozen(held))
         .forEach(held ->

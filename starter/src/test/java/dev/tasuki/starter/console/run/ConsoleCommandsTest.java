@@ -95,7 +95,7 @@ final class ConsoleCommandsTest {
                 new HeldStep(
                     "drain",
                     1,
-                    "Refused",
+                    Text.literal("Refused"),
                     "",
                     false,
                     ways,
@@ -104,19 +104,17 @@ final class ConsoleCommandsTest {
                     new TreeMap<>(),
                     List.of(),
                     List.of(),
-                    false,
-                    Text.EMPTY)),
+                    false)),
             forms.of(
                 new OpenForm(
                     "ask",
                     1,
-                    "How many?",
+                    Text.literal("How many?"),
                     SRE,
                     List.of(),
                     List.of(),
                     NOW,
-                    Optional.empty(),
-                    Text.EMPTY)),
+                    Optional.empty())),
             forms.of(new ReviewView("run", List.of(broken), Optional.empty())),
             forms.controls(),
             runForms(language, RunState.PAUSED).controls()));
@@ -126,7 +124,7 @@ final class ConsoleCommandsTest {
   @CsvSource({"en", "ja"})
   void theStatusPageHasAFormForEachCommandThatItTakes(Locale language) {
     StatusForms forms = new StatusForms(visit(language), true, List.of("prod-a"));
-    LockSummary.Standing waiting = new LockSummary.Standing("run", "drain", NOW, "", Text.EMPTY);
+    LockSummary.Standing waiting = new LockSummary.Standing("run", "drain", NOW, Text.EMPTY);
 
     assertFormsOf(
         StatusOrders.commands(),
@@ -174,7 +172,6 @@ final class ConsoleCommandsTest {
                     List.of(),
                     Optional.empty(),
                     List.of(new Shift("ben", NOW, NOW.plusSeconds(60))),
-                    List.of(),
                     List.of())),
             forms.turn(schedule(ScheduleSummary.State.ACTIVE)),
             forms.turn(schedule(ScheduleSummary.State.PAUSED))));
@@ -203,11 +200,10 @@ final class ConsoleCommandsTest {
         "0 3 * * *",
         "UTC",
         state,
-        "",
+        Text.EMPTY,
         Optional.empty(),
         0,
         0,
-        Text.EMPTY,
         List.of(),
         Optional.empty(),
         Optional.empty(),
@@ -247,16 +243,7 @@ final class ConsoleCommandsTest {
                 Optional.empty(),
                 false,
                 Optional.empty()),
-            new RunProgress(
-                state,
-                Optional.empty(),
-                "",
-                "",
-                List.of(),
-                Text.EMPTY,
-                Text.EMPTY,
-                List.of(),
-                List.of()),
+            new RunProgress(state, Optional.empty(), Text.EMPTY, Text.EMPTY, List.of(), List.of()),
             OpenItems.NONE,
             List.of(),
             List.of(),

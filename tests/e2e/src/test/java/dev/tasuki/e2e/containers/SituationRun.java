@@ -9,6 +9,7 @@ import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.scenario.OnCallResponders;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -74,7 +75,10 @@ final class SituationRun {
     last = seen;
     for (OpenApproval request : seen.get().open().approvals()) {
       said.add("asks: " + request.ask());
-      request.steps().forEach(step -> step.effects().forEach(one -> said.add("effect: " + one)));
+      request
+          .steps()
+          .forEach(step ->
+              Text.inEnglish(step.effectTexts()).forEach(one -> said.add("effect: " + one)));
       responders.approve(id, request);
     }
     return seen.get().state().ended() || !seen.get().open().held().isEmpty();

@@ -11,6 +11,7 @@ import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,7 +127,7 @@ final class PluginCase implements ExtensionCase {
         team.await(
             waiting,
             view -> view.open().approvals().stream().anyMatch(request -> request.revision() > 1));
-    assertThat(again.open().approvals().getFirst().differences())
+    assertThat(Text.inEnglish(again.open().approvals().getFirst().differenceTexts()))
         .singleElement()
         .asString()
         .contains("sha256:");

@@ -22,6 +22,7 @@ import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.alert.SourcePost;
 import dev.tasuki.sandbox.scenario.OnCallResponders;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -198,9 +199,10 @@ final class OnCall {
                       .formatted(run.runbook(), approval.revision(), approval.ask())));
       approval
           .steps()
-          .forEach(
-              step -> step.effects().forEach(effect -> lines.add(step.action() + ": " + effect)));
-      lines.addAll(approval.differences());
+          .forEach(step ->
+              Text.inEnglish(step.effectTexts())
+                  .forEach(effect -> lines.add(step.action() + ": " + effect)));
+      lines.addAll(Text.inEnglish(approval.differenceTexts()));
       requests.add(String.join("\n", lines));
       hear(String.join("\n", lines));
     }
@@ -222,7 +224,11 @@ final class OnCall {
   }
 
   private void confirm(RunView run, OpenForm form) {
-    hear("form: " + form.text() + " " + form.fields().stream().map(AskedField::preset).toList());
+    hear(
+        "form: "
+            + form.promptText().english()
+            + " "
+            + form.fields().stream().map(AskedField::preset).toList());
     String click =
         UUID.nameUUIDFromBytes(
                 (run.id() + form.path() + form.revision()).getBytes(StandardCharsets.UTF_8))

@@ -2,7 +2,6 @@ package dev.tasuki.e2e.upgrade;
 
 import com.fasterxml.jackson.databind.JavaType;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.BothLanguages;
 import dev.tasuki.values.message.Text;
 import java.lang.reflect.Constructor;
@@ -100,17 +99,9 @@ record RecordSamples(Map<String, List<?>> given) {
     return samples.stream().distinct().toList();
   }
 
-  /**
-   * Calls the canonical constructor. A text that stands beside its English determines that field.
-   */
+  /** Calls the canonical constructor. */
   static Object create(Class<?> record, Object... arguments) {
     RecordComponent[] fields = record.getRecordComponents();
-    List<String> names = Arrays.stream(fields).map(RecordComponent::getName).toList();
-    for (int i = 0; i < fields.length; i++) {
-      if (fields[i].isAnnotationPresent(Beside.class) && arguments[i] instanceof Text text) {
-        arguments[names.indexOf(names.get(i).replaceFirst("Text$", ""))] = text.english();
-      }
-    }
     try {
       Constructor<?> canonical =
           record.getDeclaredConstructor(

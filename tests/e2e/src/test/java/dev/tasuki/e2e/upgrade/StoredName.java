@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.BothLanguages;
+import dev.tasuki.values.message.WithEnglish;
 import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.TreeMap;
@@ -75,6 +76,10 @@ record StoredName(JavaType owner, String name) {
                 ? TEXT_SCHEMA
                 : content(field.getAccessor().getType());
         boolean unwrapped = field.getAccessor().hasAnnotation(JsonUnwrapped.class);
+        WithEnglish english = field.getAccessor().getAnnotation(WithEnglish.class);
+        if (english != null) {
+          fields.put("." + english.value(), typeOf(String.class));
+        }
         fields.putAll(unwrapped ? in(type) : Map.of("." + field.getName(), type));
       }
     }

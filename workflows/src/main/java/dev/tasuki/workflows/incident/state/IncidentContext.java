@@ -139,7 +139,7 @@ final class IncidentContext {
     memory.revision++;
     Text detail = origin.version() >= IncidentOrigin.KEYED_TEXTS ? text : Text.EMPTY;
     IncidentEntry entry =
-        new IncidentEntry(memory.revision, now, kind, by, subject, english, detail);
+        new IncidentEntry(memory.revision, now, kind, by, subject, detail.withEnglish(english));
     memory.log.add(entry);
     logBytes += bytes(entry);
     // What was signed stays as it is; only action items add to the log then.

@@ -250,7 +250,7 @@ public final class IncidentMachine {
         logOnce(
             Kind.UNDELIVERED,
             PagingMethod.PAGER,
-            Text.beside(signed, Text.of("notice.page-for-others", name)));
+            Text.of("notice.page-for-others", name).withEnglish(signed));
       }
     }
     answers.notCountedTexts().forEach(why -> logOnce(Kind.UNDELIVERED, PagingMethod.PAGER, why));

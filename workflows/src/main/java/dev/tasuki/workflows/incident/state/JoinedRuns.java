@@ -5,7 +5,6 @@ import dev.tasuki.incidents.model.IncidentRecord;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.text.Bookkeeping;
-import dev.tasuki.runs.view.EarlierViews;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.runs.view.parts.RunChange;
@@ -70,12 +69,7 @@ final class JoinedRuns {
     if (!run.open()) {
       memory.watched.remove(run.id());
       loose.ended(run);
-      incident.log(
-          Kind.RUN_ENDED,
-          "",
-          run.id(),
-          EarlierViews.ending(run.state(), run.nowText()),
-          run.nowText());
+      incident.log(Kind.RUN_ENDED, "", run.id(), run.loggedEnding(), run.nowText());
       bound();
     }
   }
@@ -118,14 +112,14 @@ final class JoinedRuns {
   private static Text order(String what) {
     return switch (what) {
       case GivenAnswer.APPROVE, GivenAnswer.DENY, GivenAnswer.ANSWER -> Text.EMPTY;
-      case "retry" -> Text.beside(what, Text.of("incident.order.retry"));
-      case "skip" -> Text.beside(what, Text.of("incident.order.skip"));
-      case "done" -> Text.beside(what, Text.of("incident.order.done"));
-      case "undo" -> Text.beside(what, Text.of("incident.order.undo"));
-      case "abort" -> Text.beside(what, Text.of("incident.order.abort"));
-      case "close" -> Text.beside(what, Text.of("incident.order.close"));
-      case "accept" -> Text.beside(what, Text.of("incident.order.accept"));
-      case "pass" -> Text.beside(what, Text.of("incident.order.pass"));
+      case "retry" -> Text.of("incident.order.retry").withEnglish(what);
+      case "skip" -> Text.of("incident.order.skip").withEnglish(what);
+      case "done" -> Text.of("incident.order.done").withEnglish(what);
+      case "undo" -> Text.of("incident.order.undo").withEnglish(what);
+      case "abort" -> Text.of("incident.order.abort").withEnglish(what);
+      case "close" -> Text.of("incident.order.close").withEnglish(what);
+      case "accept" -> Text.of("incident.order.accept").withEnglish(what);
+      case "pass" -> Text.of("incident.order.pass").withEnglish(what);
       default -> Text.literal(what);
     };
   }
@@ -178,7 +172,7 @@ final class JoinedRuns {
                         it.kind().equals(IncidentRun.Asked.HELD) ? Kind.RUN_HELD : Kind.RUN_ASKS,
                         "",
                         run.id(),
-                        it.text(),
+                        it.prompt().english(),
                         it.prompt())));
   }
 

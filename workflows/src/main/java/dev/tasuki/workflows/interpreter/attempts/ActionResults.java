@@ -69,8 +69,8 @@ final class ActionResults {
       // A retry must not attach to the work that has failed.
       step.inputs.continueFrom(Optional.empty());
     }
-    if (answer.flaw().isPresent()) {
-      notKept(node, RunbookError.EXPRESSION_INVALID, answer.flawText());
+    if (answer.flawText().isPresent()) {
+      notKept(node, RunbookError.EXPRESSION_INVALID, answer.flawText().get());
       return;
     }
     new CauseDoubts(run).answered(node, answer);
@@ -200,8 +200,8 @@ final class ActionResults {
     // The handler returned the whole result, for example because its evidence is not stored yet.
     ActionAnswer kept =
         run.scope.keeping(node).orElseThrow().reduce(answer, run.facts(node).output());
-    if (kept.flaw().isPresent()) {
-      throw new RunbookException(RunbookError.EXPRESSION_INVALID, kept.flawText());
+    if (kept.flawText().isPresent()) {
+      throw new RunbookException(RunbookError.EXPRESSION_INVALID, kept.flawText().get());
     }
     keep(node, step, kept);
     if (action.evidence().isEmpty()) {

@@ -17,7 +17,7 @@ public final class Clicks {
   public Optional<Text> told(String clickId, Person person) {
     String name = name(clickId, person);
     return Optional.ofNullable(run.memory.clicks.get(name))
-        .map(english -> Text.beside(english, run.memory.clickTexts.get(name)));
+        .map(english -> run.memory.clickTexts.getOrDefault(name, Text.EMPTY).withEnglish(english));
   }
 
   public void count(String clickId, Person person, Text answer) {

@@ -177,11 +177,10 @@ public final class StepEnds {
             step.holds.count() + 1,
             kind,
             code,
-            shown.english(),
+            shown,
             unknown,
             ways.of(node, kind, unknown, stopping(node) || cannotResume(node, kind)),
-            run.now,
-            shown));
+            run.now));
     run.readPremise();
   }
 

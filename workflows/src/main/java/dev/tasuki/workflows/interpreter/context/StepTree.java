@@ -241,7 +241,7 @@ public final class StepTree {
     return switch (facts(node).inverse()) {
       case Inverse.ByAction inverse -> Text.literal(inverse.action());
       case Inverse.NotNeeded notNeeded ->
-          Text.of("undo.not-needed", Text.ofPinnedContract(notNeeded.why()));
+          Text.of("undo.not-needed", Text.ofContract(notNeeded.why()));
       case Inverse.Unknown _ -> Text.of("value.none");
     };
   }

@@ -150,13 +150,12 @@ public final class Forms {
             new OpenForm(
                 node.path,
                 form.revision,
-                form.text,
+                node.task() ? tasks.prompt(node) : Text.literal(form.text),
                 AskSteps.who(run, node),
                 form.fields.stream().map(field -> field(node, field)).toList(),
                 form.checklist,
                 form.opened.orElse(Instant.EPOCH),
-                form.expires,
-                node.task() ? tasks.prompt(node) : Text.literal(form.text)));
+                form.expires));
       }
     }
     return forms;
@@ -167,12 +166,11 @@ public final class Forms {
     return new AskedField(
         field.name(),
         field.of().map(of -> field.type().word() + " of " + of.word()).orElse(field.type().word()),
-        description,
-        field.required(),
-        field.defaultValue().stream().toList(),
-        field.choices(),
         node.task() && tasks.isOwnProof(node, field)
             ? Tasks.PROOF_DESCRIPTION
-            : Text.literal(description));
+            : Text.literal(description),
+        field.required(),
+        field.defaultValue().stream().toList(),
+        field.choices());
   }
 }

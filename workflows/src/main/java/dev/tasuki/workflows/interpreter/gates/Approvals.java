@@ -139,16 +139,7 @@ final class Approvals {
     Text undo = run.tree.undoInWords(node);
 
     return new CoveredStep(
-        node.path,
-        action.action(),
-        run.tree.risk(node),
-        input,
-        facts,
-        Text.inEnglish(effects),
-        undo.english(),
-        fidelity,
-        effects,
-        undo);
+        node.path, action.action(), run.tree.risk(node), input, facts, effects, undo, fidelity);
   }
 
   SortedMap<String, Object> approvalFacts(Node node, Look look) {

@@ -111,10 +111,7 @@ final class Premise {
           return true;
         }
         case Guards.Reading.Fails fails ->
-            over(
-                Optional.of(
-                    new PremiseMemory.Failure(
-                        fails.code(), fails.inWords().english(), fails.inWords())));
+            over(Optional.of(new PremiseMemory.Failure(fails.code(), fails.inWords())));
       }
     }
     return true;

@@ -110,7 +110,7 @@ final class PremiseWatch {
     Instant since =
         watch.untrue.map(WatchMemory.Untrue::since).orElse(run.now.truncatedTo(ChronoUnit.SECONDS));
     Text why = Run.cut(fails.detail(), 250);
-    return Optional.of(new WatchMemory.Untrue(since, gone, why.english(), why));
+    return Optional.of(new WatchMemory.Untrue(since, gone, why));
   }
 
   private int attempts() {

@@ -104,7 +104,7 @@ public final class CancellationQuestion {
             new HeldStep(
                 HeldStep.CANCELLATION,
                 run.memory.cancellation.orElseThrow().count,
-                why.english(),
+                why,
                 RunbookError.PAUSED.id(),
                 false,
                 run.memory.ending.isEmpty()
@@ -115,7 +115,6 @@ public final class CancellationQuestion {
                 new TreeMap<>(),
                 List.of(),
                 List.of(),
-                false,
-                why));
+                false));
   }
 }

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 record HoldOffers(
     Run run, Attempts attempts, HeldInputs heldInputs, Closing closing, ItemCommands items) {
   private static WayPreview preview(WayOn way, Text says) {
-    return new WayPreview(way.word(), says.english(), says);
+    return new WayPreview(way.word(), says);
   }
 
   HeldStep of(Node node, Hold hold, boolean retriesAll) {
@@ -54,7 +54,7 @@ record HoldOffers(
     return new HeldStep(
         node.path,
         hold.revision(),
-        why.map(Text::english).orElse(hold.why()),
+        why.orElse(hold.whyText()),
         hold.code().id(),
         hold.unknown(),
         ways,
@@ -64,7 +64,6 @@ record HoldOffers(
         hold.ways().contains(WayOn.RETRY) ? heldInputs.changeable(node, hold) : List.of(),
         heldInputs.needed(node, hold),
         HeldInputs.proofNeeded(hold),
-        why.orElse(hold.whyText()),
         ways.contains(WayOn.RETRY)
             ? Optional.of(new RetryPreviews(run, attempts).of(node, hold))
             : Optional.empty(),

@@ -21,8 +21,8 @@ import dev.tasuki.runs.view.parts.CleanupStep;
 import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.ExcludedApprover;
 import dev.tasuki.runs.view.parts.OpenApproval;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -123,12 +123,12 @@ public final class GateMemory {
   public boolean resetSince;
 
   /** The reason, other than a reset, why earlier approvals are no longer valid. */
-  private Optional<String> voided = Optional.empty();
+  @WithEnglish("voided")
+  private Optional<Text> voidedText = Optional.empty();
 
-  @Beside private Text voidedText = Text.EMPTY;
+  @WithEnglish("differences")
+  private List<Text> differenceTexts = List.of();
 
-  private List<String> differences = List.of();
-  @Beside private List<Text> differenceTexts = List.of();
   public List<Signed<DecisionRecord>> decisions = new ArrayList<>();
   public Optional<Instant> opened = Optional.empty();
   public Optional<Instant> expires = Optional.empty();
@@ -288,7 +288,7 @@ public final class GateMemory {
         parts.stream().map(Part::shown).toList(),
         policy.orElseThrow().approvals(),
         approved().stream().map(Person::name).toList(),
-        Text.inEnglish(differences()),
+        differences(),
         opened.orElse(Instant.EPOCH),
         expires.orElse(Instant.EPOCH),
         reminders,
@@ -297,7 +297,6 @@ public final class GateMemory {
         cleanups,
         excluded,
         missing(),
-        differences(),
         List.of(),
         window,
         BoundPart.folded(bound));
@@ -314,27 +313,23 @@ public final class GateMemory {
 
   /** The reason why the gate's earlier approvals are no longer valid, if any. */
   public List<Text> whyAskedAnew() {
-    return resetSince
-        ? List.of(RESET)
-        : voided.map(why -> Text.beside(why, voidedText)).stream().toList();
+    return resetSince ? List.of(RESET) : voidedText.stream().toList();
   }
 
   public void voidApprovals(Text why) {
-    voided = Optional.of(why.english());
-    voidedText = why;
+    voidedText = Optional.of(why);
   }
 
   /** The differences from the previous approval request. */
   public List<Text> differences() {
-    return Text.beside(differences, differenceTexts);
+    return differenceTexts;
   }
 
   public void askAnew(List<Text> changed) {
-    differences = Text.inEnglish(changed);
+
     differenceTexts = changed;
     resetSince = false;
-    voided = Optional.empty();
-    voidedText = Text.EMPTY;
+    voidedText = Optional.empty();
   }
 
   /** Returns a line of {@link #asked} in translatable form. */

@@ -3,8 +3,8 @@ package dev.tasuki.workflows.interpreter.state;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.signed.WayOn;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Instant;
 import java.util.List;
 
@@ -13,13 +13,11 @@ public record Hold(
     int revision,
     Kind kind,
     RunbookError code,
-    String why,
+    @WithEnglish("why") Text whyText,
     boolean unknown,
     List<WayOn> ways,
-    Instant since,
-    @Beside Text whyText) {
+    Instant since) {
   public Hold {
-    whyText = Text.beside(why, whyText);
     ways = List.copyOf(ways);
   }
 

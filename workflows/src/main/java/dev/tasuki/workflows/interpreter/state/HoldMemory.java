@@ -46,14 +46,7 @@ public final class HoldMemory {
     hold =
         hold.map(it ->
             new Hold(
-                it.revision(),
-                it.kind(),
-                it.code(),
-                why.english(),
-                it.unknown(),
-                it.ways(),
-                it.since(),
-                why));
+                it.revision(), it.kind(), it.code(), why, it.unknown(), it.ways(), it.since()));
   }
 
   public void close() {

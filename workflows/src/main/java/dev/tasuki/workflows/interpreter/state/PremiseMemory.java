@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.interpreter.state;
 
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,9 +29,5 @@ public final class PremiseMemory {
   /** The periodic checks of a held run; absent while the run is not held. */
   public Optional<WatchMemory> watch = Optional.empty();
 
-  public record Failure(RunbookError code, String why, @Beside Text whyText) {
-    public Failure {
-      whyText = Text.beside(why, whyText);
-    }
-  }
+  public record Failure(RunbookError code, @WithEnglish("why") Text whyText) {}
 }

@@ -13,8 +13,8 @@ import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.runs.view.parts.RunProposal;
 import dev.tasuki.runs.view.parts.StoredEvidence;
 import dev.tasuki.values.altered.Alterations;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.time.Duration;
@@ -131,8 +131,9 @@ public final class RunMemory {
   public boolean attended;
 
   public Optional<RunState> outcome = Optional.empty();
-  private String message = "";
-  @Beside private Text messageText = Text.EMPTY;
+
+  @WithEnglish("message")
+  private Text messageText = Text.EMPTY;
 
   /** The reply to each click, keyed by click and user, so that a resent click counts once. */
   public SortedMap<String, String> clicks = new TreeMap<>();
@@ -147,8 +148,8 @@ public final class RunMemory {
   /** The number of older commands dropped from {@link #orders}. */
   public int ordersLeftOut;
 
-  private List<String> notes = List.of();
-  @Beside private List<Text> noteTexts = List.of();
+  @WithEnglish("notes")
+  private List<Text> noteTexts = List.of();
 
   /** The users who have overridden an input, and so are excluded from later approvals. */
   public SortedSet<String> changers = new TreeSet<>();
@@ -190,22 +191,21 @@ public final class RunMemory {
   }
 
   public Text message() {
-    return Text.beside(message, messageText);
+    return messageText;
   }
 
   public void end(RunState how, Text result) {
     outcome = Optional.of(how);
-    message = result.english();
+
     messageText = result;
   }
 
   public List<Text> notes() {
-    return Text.beside(notes, noteTexts);
+    return noteTexts;
   }
 
   public void addNote(Text note) {
     noteTexts = Stream.concat(notes().stream(), Stream.of(note)).toList();
-    notes = Text.inEnglish(noteTexts);
   }
 
   /** See {@link Ending#leave}. */
@@ -231,14 +231,7 @@ public final class RunMemory {
    * @param stop whether a user stopped the run, so that running work is cancelled, not just awaited
    */
   public record Ending(
-      RunState outcome, String message, boolean undo, boolean stop, @Beside Text messageText) {
-    public Ending {
-      messageText = Text.beside(message, messageText);
-    }
-
-    public Ending(RunState outcome, Text message, boolean undo, boolean stop) {
-      this(outcome, message.english(), undo, stop, message);
-    }
+      RunState outcome, @WithEnglish("message") Text messageText, boolean undo, boolean stop) {
 
     /** Whether the run ends without any undo or {@code finally} step. */
     public boolean leave() {

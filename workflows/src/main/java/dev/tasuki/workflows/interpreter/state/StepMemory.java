@@ -6,8 +6,8 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.view.StepState;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import dev.tasuki.workflows.interpreter.changes.Tries;
 import dev.tasuki.workflows.interpreter.changes.Try;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;
@@ -36,8 +36,10 @@ public final class StepMemory {
 
   private StepState state = StepState.PENDING;
   private StepPhase phase = new StepPhase.Idle();
-  private String detail = "";
-  @Beside private Text detailText = Text.EMPTY;
+
+  @WithEnglish("detail")
+  private Text detailText = Text.EMPTY;
+
   private Optional<RunbookError> code = Optional.empty();
   private boolean deferred;
   private int premise;
@@ -65,11 +67,11 @@ public final class StepMemory {
 
   /** The step's one-line status for users. */
   public Text detail() {
-    return Text.beside(detail, detailText);
+    return detailText;
   }
 
   public void say(Text line) {
-    detail = line.english();
+
     detailText = line;
     lastAnswer = Optional.empty();
   }
@@ -269,7 +271,7 @@ public final class StepMemory {
 
   public void leave(StepState outcome, Text why) {
     holds.close();
-    move(new StepPhase.Leaving(outcome, why.english(), why), state, Text.of("step.leaving"));
+    move(new StepPhase.Leaving(outcome, why), state, Text.of("step.leaving"));
   }
 
   public void end(StepState outcome, Text why, Instant now) {

@@ -3,8 +3,8 @@ package dev.tasuki.workflows.interpreter.state;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.tasuki.runs.view.StepState;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 
 /** The stage of a step's life cycle, which says what the step is waiting for. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "phase")
@@ -66,11 +66,7 @@ public sealed interface StepPhase {
   record Holding() implements StepPhase {}
 
   /** The step's outcome is known, and its {@code finally} runs before it ends. */
-  record Leaving(StepState state, String detail, @Beside Text detailText) implements StepPhase {
-    public Leaving {
-      detailText = Text.beside(detail, detailText);
-    }
-  }
+  record Leaving(StepState state, @WithEnglish("detail") Text detailText) implements StepPhase {}
 
   /** Blocked by a pause or a freeze. */
   record Switched() implements StepPhase {}

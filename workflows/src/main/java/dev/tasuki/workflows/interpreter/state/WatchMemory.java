@@ -1,7 +1,7 @@
 package dev.tasuki.workflows.interpreter.state;
 
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.time.Instant;
 import java.util.Optional;
@@ -30,9 +30,5 @@ public final class WatchMemory {
    * @param since the time of the first consecutive check that found it false
    * @param faultIsGone false where the run's own changes may be the reason
    */
-  public record Untrue(Instant since, boolean faultIsGone, String why, @Beside Text whyText) {
-    public Untrue {
-      whyText = Text.beside(why, whyText);
-    }
-  }
+  public record Untrue(Instant since, boolean faultIsGone, @WithEnglish("why") Text whyText) {}
 }

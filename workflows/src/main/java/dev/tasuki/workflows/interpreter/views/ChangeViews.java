@@ -7,7 +7,6 @@ import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.runs.view.parts.ChangeTry;
 import dev.tasuki.runs.view.parts.RunChange;
-import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.changes.ChangeOutcome;
 import dev.tasuki.workflows.interpreter.context.ChangeList;
 import dev.tasuki.workflows.interpreter.context.Node;
@@ -110,7 +109,6 @@ record ChangeViews(Run run) {
             ? step.time.ended().or(() -> step.time.started()).orElse(run.now)
             : tries.getLast().at(),
         new CleanUps(run).of(node),
-        Text.inEnglish(step.inputs.effects()),
         step.inputs.effects(),
         tries);
   }

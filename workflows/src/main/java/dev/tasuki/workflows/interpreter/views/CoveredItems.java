@@ -187,7 +187,6 @@ final class CoveredItems {
                 LoopViews.group(run, ItemState.WAITING, group, differences(group.getFirst())))
             .toList(),
         only.isPresent() ? 0 : values.size() - shown.stream().mapToInt(List::size).sum(),
-        earlier.english(),
         earlier,
         written.repeats());
   }

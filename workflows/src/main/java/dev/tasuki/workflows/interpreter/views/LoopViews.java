@@ -114,11 +114,7 @@ final class LoopViews {
   private LoopItem row(ItemStates.Standing item, Text detail) {
     Text shown = ItemStates.shortened(detail);
     return new LoopItem(
-        item.item().path,
-        run.templates.nameOrPath(item.item()),
-        item.state(),
-        shown.english(),
-        shown);
+        item.item().path, run.templates.nameOrPath(item.item()), item.state(), shown);
   }
 
   static ItemGroup group(Run run, ItemState state, List<Node> items, Text detail) {
@@ -128,7 +124,6 @@ final class LoopViews {
         items.size(),
         items.getFirst().path,
         items.stream().limit(NAMES).map(run.templates::nameOrPath).toList(),
-        shown.english(),
         shown);
   }
 }

@@ -144,11 +144,10 @@ final class StepViews {
         title,
         node.step instanceof Step.Action action ? action.action() : "",
         step.state(),
-        step.detail().english(),
+        step.detail(),
         step.calls.total(),
         step.time.started(),
         step.time.ended(),
-        step.detail(),
         step.detached.link(),
         Optional.empty());
   }

@@ -1,25 +1,20 @@
 package dev.tasuki.workflows.run.memo;
 
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.util.List;
 
 /**
  * What the lists of locks and of temporary measures show of a run that waits or is held.
  *
- * @param now what it waits for
+ * @param nowText what it waits for
  * @param locks the keys of the locks that it holds and shares with no other run
  */
-public record RunLine(String now, @Beside Text nowText, List<String> locks) {
+public record RunLine(@WithEnglish("now") Text nowText, List<String> locks) {
   private static final int CHARACTERS = 300;
 
   public RunLine {
-    nowText = Text.beside(now, nowText);
     locks = List.copyOf(locks);
-  }
-
-  public static RunLine of(Text now, List<String> locks) {
-    return new RunLine(now.english(), now, locks);
   }
 
   /** The text as it fits into a row of a list. */

@@ -71,11 +71,11 @@ public final class WaitingMemo {
     // Only the lock knows whether a child run shares it.
     List<String> unshared = memory.awaitsChild() ? List.of() : held;
     // Lines are compared before they are shortened, so that a replay depends on no wording.
-    RunLine now = RunLine.of(view.progress().nowText(), unshared);
+    RunLine now = new RunLine(view.progress().nowText(), unshared);
     if (!line.equals(Optional.of(now))) {
       line = Optional.of(now);
       unwrittenLine =
-          Optional.of(RunLine.of(RunLine.shortened(NowText.forLists(view)), now.locks()));
+          Optional.of(new RunLine(RunLine.shortened(NowText.forLists(view)), now.locks()));
     }
   }
 

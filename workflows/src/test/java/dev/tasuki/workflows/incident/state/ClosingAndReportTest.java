@@ -36,7 +36,6 @@ import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,13 +68,12 @@ final class ClosingAndReportTest {
         START,
         Optional.of(START).filter(_ -> state.ended()),
         state.word(),
-        state.word() + ": all is said",
+        Text.literal(state.word() + ": all is said"),
         waits,
         List.of(changes),
         answers,
         List.of(),
-        Optional.empty(),
-        Text.EMPTY);
+        Optional.empty());
   }
 
   private static IncidentRun ended(RunChange... changes) {
@@ -102,7 +100,7 @@ final class ClosingAndReportTest {
   void whatARunSaysStandsInTheLogOnceAndInOrder() {
     IncidentRun.Asked gate =
         new IncidentRun.Asked(
-            "gate", "drain", 1, "sha256:1", "Drain n1?", List.of("@sre"), START, Text.EMPTY);
+            "gate", "drain", 1, "sha256:1", Text.literal("Drain n1?"), List.of("@sre"), START);
     GivenAnswer yes =
         new GivenAnswer(
             "drain", 1, "approve", "hanako", START.plusSeconds(1), "go", new TreeMap<>(), true);
@@ -137,7 +135,7 @@ final class ClosingAndReportTest {
     assertThatThrownBy(() -> night.say(TARO, new Settle("D1", "")))
         .hasMessageContaining("evidence is required");
     night.say(TARO, new Settle("d1", "uncordoned by hand, OPS-7"));
-    assertThat(Sentences.in(night.say(TARO, new Close("")).message(), Locale.JAPANESE))
+    assertThat(night.say(TARO, new Close("")).messageText().in(Locale.JAPANESE))
         .isEqualTo("インシデントをクローズしました。");
     assertThat(night.view().phase()).isEqualTo(IncidentPhase.CLOSED);
   }
@@ -326,7 +324,7 @@ final class ClosingAndReportTest {
   @Test
   void everyKindOfEntryHasItsWordsInBothLanguages() {
     for (IncidentEntry.Kind kind : IncidentEntry.Kind.values()) {
-      IncidentEntry entry = new IncidentEntry(1, START, kind, "taro", "resolved", "", Text.EMPTY);
+      IncidentEntry entry = new IncidentEntry(1, START, kind, "taro", "resolved", Text.EMPTY);
       assertThat(IncidentWords.entry(entry, List.of(), Locale.JAPANESE))
           .isNotEqualTo(IncidentWords.entry(entry, List.of(), Locale.ENGLISH));
     }

@@ -56,7 +56,7 @@ final class PagingAndCommandTest {
   void aCallIsRepeatedAndWidenedUntilSomebodyAnswersWhoThenCommands() {
     SimulatedIncident night = openedBy(RUN, SEV2);
     night.passMinutes(11);
-    assertThat(night.say(TARO, new Acknowledge()).message())
+    assertThat(night.say(TARO, new Acknowledge()).messageText().english())
         .isEqualTo("You are now the incident commander.");
     night.passMinutes(10);
     assertThat(night.sent("pager call"))
@@ -86,7 +86,7 @@ final class PagingAndCommandTest {
     night.passMinutes(30);
     assertThat(night.commander()).isEqualTo("taro");
     assertThat(night.view().unconfirmed()).isTrue();
-    assertThat(night.say(HANAKO, new Acknowledge()).message())
+    assertThat(night.say(HANAKO, new Acknowledge()).messageText().english())
         .startsWith("You are now the incident commander");
     assertThat(night.view().unconfirmed()).isFalse();
     assertThat(night.log())
@@ -337,7 +337,7 @@ final class PagingAndCommandTest {
     machine.told(
         first,
         new IncidentTold(
-            List.of(), List.of("@dba is throttled"), Optional.empty(), true, List.of()),
+            List.of(), List.of(Text.literal("@dba is throttled")), Optional.empty(), true),
         incident.now);
     assertThat(incident.log()).anyMatch(line -> line.contains("@dba is throttled"));
     incident.down.clear();

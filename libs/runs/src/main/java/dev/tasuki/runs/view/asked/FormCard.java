@@ -44,7 +44,7 @@ public record FormCard(
 
   private static FieldLine line(AskedField field, Locale language) {
     List<String> about = new ArrayList<>();
-    if (!field.description().isEmpty()) {
+    if (!field.descriptionText().isEmpty()) {
       about.add(field.descriptionText().in(language));
     }
     if (!field.choices().isEmpty()) {

@@ -1,7 +1,7 @@
 package dev.tasuki.runs.view.loop;
 
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param groups items whose changes are alike, the largest group first. A folded view has the steps
  *     of the first item of each
  * @param others how many items are in none of these groups
- * @param earlier what an earlier run has already run on these items; may be empty
+ * @param earlierText what an earlier run has already run on these items; may be empty
  * @param repeats why its list may have equal items
  */
 public record CoveredLoop(
@@ -27,13 +27,11 @@ public record CoveredLoop(
     List<String> uncounted,
     List<ItemGroup> groups,
     int others,
-    String earlier,
-    @Beside Text earlierText,
+    @WithEnglish("earlier") Text earlierText,
     Optional<String> repeats) {
   public CoveredLoop {
     waves = List.copyOf(waves);
     uncounted = List.copyOf(uncounted);
     groups = List.copyOf(groups);
-    earlierText = Text.beside(earlier, earlierText);
   }
 }

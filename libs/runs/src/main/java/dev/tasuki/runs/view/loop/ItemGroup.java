@@ -1,7 +1,7 @@
 package dev.tasuki.runs.view.loop;
 
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.util.List;
 
 /**
@@ -9,19 +9,17 @@ import java.util.List;
  *
  * @param path of the first of them
  * @param names of the first few
- * @param detail their failure or their output, with {@value #ITEM} for an item's name
+ * @param detailText their failure or their output, with {@value #ITEM} for an item's name
  */
 public record ItemGroup(
     ItemState state,
     int count,
     String path,
     List<String> names,
-    String detail,
-    @Beside Text detailText) {
+    @WithEnglish("detail") Text detailText) {
   public static final String ITEM = "‹item›";
 
   public ItemGroup {
     names = List.copyOf(names);
-    detailText = Text.beside(detail, detailText);
   }
 }

@@ -64,11 +64,9 @@ public final class RepeatedCode {
               it.risk(),
               edit(it.path(), it.action(), it.input(), edit),
               it.facts(),
-              it.effects(),
-              it.undo(),
-              it.fidelity(),
               it.effectTexts(),
-              it.undoText()));
+              it.undoText(),
+              it.fidelity()));
     }
     List<CleanupStep> asides = new ArrayList<>();
     for (CleanupStep it : request.asides()) {

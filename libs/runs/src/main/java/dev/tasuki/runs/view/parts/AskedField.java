@@ -1,7 +1,7 @@
 package dev.tasuki.runs.view.parts;
 
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.util.List;
 
 /**
@@ -15,13 +15,11 @@ import java.util.List;
 public record AskedField(
     String name,
     String type,
-    String description,
+    @WithEnglish(value = "description", textAfter = "choices") Text descriptionText,
     boolean required,
     List<Object> preset,
-    List<Object> choices,
-    @Beside Text descriptionText) {
+    List<Object> choices) {
   public AskedField {
-    descriptionText = Text.beside(description, descriptionText);
     preset = List.copyOf(preset);
     choices = List.copyOf(choices);
   }

@@ -3,9 +3,8 @@ package dev.tasuki.runs.view.parts;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.runs.view.EarlierViews;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -19,19 +18,15 @@ public record CoveredStep(
     @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL) Risk risk,
     SortedMap<String, Object> input,
     SortedMap<String, Object> facts,
-    List<String> effects,
-    String undo,
-    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL) Fidelity fidelity,
-    @Beside List<Text> effectTexts,
-    @Beside Text undoText) {
+    @WithEnglish(value = "effects", textAfter = "fidelity") List<Text> effectTexts,
+    @WithEnglish(value = "undo", textAfter = "effectTexts") Text undoText,
+    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL) Fidelity fidelity) {
   public CoveredStep {
     // A risk of a newer release may be anything, so it counts as the highest.
     risk = Objects.requireNonNullElse(risk, Risk.IRREVERSIBLE);
     fidelity = Objects.requireNonNullElse(fidelity, Fidelity.NONE);
     input = Collections.unmodifiableSortedMap(new TreeMap<>(input));
     facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
-    effects = List.copyOf(effects);
-    effectTexts = Text.beside(effects, effectTexts);
-    undoText = EarlierViews.undo(Text.beside(undo, undoText));
+    effectTexts = List.copyOf(effectTexts);
   }
 }

@@ -3,8 +3,8 @@ package dev.tasuki.runs.view.parts;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.runs.signed.WayOn;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -29,7 +29,7 @@ import java.util.TreeMap;
 public record HeldStep(
     String path,
     int revision,
-    String why,
+    @WithEnglish(value = "why", textAfter = "proof") Text whyText,
     String code,
     boolean unknown,
     @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL) List<WayOn> ways,
@@ -39,14 +39,12 @@ public record HeldStep(
     List<String> changeable,
     List<String> needed,
     boolean proof,
-    @Beside Text whyText,
     Optional<RetryPreview> retry,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<WayPreview> previews) {
   /** The path at which a run that was cancelled in Temporal asks. It is that of no step. */
   public static final String CANCELLATION = "temporal-cancellation";
 
   public HeldStep {
-    whyText = Text.beside(why, whyText);
 
     // An order that only a newer release knows cannot be offered here.
     ways = ways.stream().filter(Objects::nonNull).toList();
@@ -59,7 +57,7 @@ public record HeldStep(
   public HeldStep(
       String path,
       int revision,
-      String why,
+      Text whyText,
       String code,
       boolean unknown,
       List<WayOn> ways,
@@ -68,12 +66,11 @@ public record HeldStep(
       SortedMap<String, Object> input,
       List<String> changeable,
       List<String> needed,
-      boolean proof,
-      Text whyText) {
+      boolean proof) {
     this(
         path,
         revision,
-        why,
+        whyText,
         code,
         unknown,
         ways,
@@ -83,7 +80,6 @@ public record HeldStep(
         changeable,
         needed,
         proof,
-        whyText,
         Optional.empty(),
         List.of());
   }
@@ -91,5 +87,9 @@ public record HeldStep(
   /** The orders that are offered, as they are typed. */
   public List<String> wayWords() {
     return ways.stream().map(WayOn::word).toList();
+  }
+
+  public String why() {
+    return whyText.english();
   }
 }

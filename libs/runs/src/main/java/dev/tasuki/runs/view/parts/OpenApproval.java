@@ -5,8 +5,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.view.loop.CoveredLoop;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -39,7 +39,7 @@ public record OpenApproval(
     List<CoveredStep> steps,
     List<List<String>> approvals,
     List<String> approved,
-    List<String> differences,
+    @WithEnglish(value = "differences", textAfter = "missing") List<Text> differenceTexts,
     Instant asked,
     Instant expires,
     int reminders,
@@ -48,7 +48,6 @@ public record OpenApproval(
     List<CleanupStep> asides,
     List<ExcludedApprover> excluded,
     List<List<String>> missing,
-    @Beside List<Text> differenceTexts,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CoveredLoop> loops,
     Optional<ApprovalWindow> window,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BoundPart> bound) {
@@ -58,8 +57,7 @@ public record OpenApproval(
     steps = List.copyOf(steps);
     approvals = approvals.stream().map(List::copyOf).toList();
     approved = List.copyOf(approved);
-    differences = List.copyOf(differences);
-    differenceTexts = Text.beside(differences, differenceTexts);
+    differenceTexts = List.copyOf(differenceTexts);
     asides = List.copyOf(asides);
     excluded = List.copyOf(excluded);
     loops = List.copyOf(loops);
@@ -91,7 +89,7 @@ public record OpenApproval(
         otherSteps,
         approvals,
         approved,
-        differences,
+        differenceTexts,
         asked,
         expires,
         reminders,
@@ -100,7 +98,6 @@ public record OpenApproval(
         otherAsides,
         excluded,
         missing,
-        differenceTexts,
         otherLoops,
         window,
         bound);

@@ -1,7 +1,7 @@
 package dev.tasuki.runs.view.parts;
 
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -17,15 +17,13 @@ import java.util.Optional;
 public record OpenForm(
     String path,
     int revision,
-    String text,
+    @WithEnglish(value = "text", textAfter = "expires") Text promptText,
     List<String> who,
     List<AskedField> fields,
     List<String> checklist,
     Instant asked,
-    Optional<Instant> expires,
-    @Beside Text promptText) {
+    Optional<Instant> expires) {
   public OpenForm {
-    promptText = Text.beside(text, promptText);
     who = List.copyOf(who);
     fields = List.copyOf(fields);
     checklist = List.copyOf(checklist);

@@ -3,8 +3,8 @@ package dev.tasuki.runs.view.parts;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.runs.view.CleanUp;
 import dev.tasuki.runs.view.UndoState;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +14,8 @@ import java.util.Optional;
  *
  * @param certain whether its step has succeeded
  * @param at when its last try was sent
- * @param effects what its preview said, such as a value before and after; none if it had no gate
+ * @param effectTexts what its preview said, such as a value before and after; none if it had no
+ *     gate
  * @param tries its last ten tries, the oldest first; none if an earlier release has recorded it
  */
 public record RunChange(
@@ -26,14 +27,12 @@ public record RunChange(
     List<String> approvedBy,
     Instant at,
     Optional<CleanUp> cleanUp,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> effects,
-    @Beside List<Text> effectTexts,
+    @WithEnglish("effects") @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Text> effectTexts,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ChangeTry> tries) {
   public RunChange {
     approvedBy = List.copyOf(approvedBy);
-    effects = List.copyOf(effects);
     tries = List.copyOf(tries);
-    effectTexts = Text.beside(effects, effectTexts);
+    effectTexts = List.copyOf(effectTexts);
   }
 
   public RunChange(
@@ -45,20 +44,8 @@ public record RunChange(
       List<String> approvedBy,
       Instant at,
       Optional<CleanUp> cleanUp,
-      List<String> effects,
       List<Text> effectTexts) {
-    this(
-        path,
-        action,
-        what,
-        certain,
-        undo,
-        approvedBy,
-        at,
-        cleanUp,
-        effects,
-        effectTexts,
-        List.of());
+    this(path, action, what, certain, undo, approvedBy, at, cleanUp, effectTexts, List.of());
   }
 
   /** A change without its effects. */
@@ -76,7 +63,7 @@ public record RunChange(
 
   public RunChange withoutEffects() {
     return new RunChange(
-        path, action, what, certain, undo, approvedBy, at, cleanUp, List.of(), List.of(), tries);
+        path, action, what, certain, undo, approvedBy, at, cleanUp, List.of(), tries);
   }
 
   /** Leaves out what earlier releases did not show, or derived from its step. */

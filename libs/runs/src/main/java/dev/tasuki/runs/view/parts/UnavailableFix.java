@@ -1,7 +1,7 @@
 package dev.tasuki.runs.view.parts;
 
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import java.util.Optional;
 
 /**
@@ -10,19 +10,12 @@ import java.util.Optional;
  * @param remedy the command, chart value or rule that would allow it, for copying
  */
 public record UnavailableFix(
-    String runbook, String reason, @Beside Text reasonText, Optional<String> remedy) {
-  public UnavailableFix {
-    reasonText = Text.beside(reason, reasonText);
-  }
-
+    String runbook, @WithEnglish("reason") Text reasonText, Optional<String> remedy) {
   /** From the message with which its start would be refused. */
   public static UnavailableFix of(String runbook, Text refusal) {
     Text reason = refusal.argumentOf("policy.remedy", 0).orElse(refusal);
     return new UnavailableFix(
-        runbook,
-        reason.english(),
-        reason,
-        refusal.argumentOf("policy.remedy", 1).map(Text::english));
+        runbook, reason, refusal.argumentOf("policy.remedy", 1).map(Text::english));
   }
 
   public static UnavailableFix onlyReads(String runbook) {

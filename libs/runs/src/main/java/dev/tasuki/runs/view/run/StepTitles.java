@@ -48,7 +48,6 @@ public final class StepTitles {
           Map.entry("diagnosis.unchecked", List.of(0)),
           Map.entry("dry-run.stops", List.of(0)),
           Map.entry("now.held", List.of(0)),
-          Map.entry("known-after", List.of(0)),
           Map.entry("order.freeze-passed", List.of(1)),
           Map.entry("lock.name-lost", List.of(0)),
           Map.entry("dry-run.needs-output", List.of(0)),

@@ -236,7 +236,11 @@ class CancelledAttemptsIT {
   void aCommandThatCannotBeCancelledHasAnUnknownOutcome() {
     InterruptedStep step = endlessCommand();
     denyOnce("ssm:CancelCommand");
-    assertThat(cancelledDuring("SendCommand", step).fails(RunbookError.OUTCOME_UNKNOWN).message())
+    assertThat(
+            cancelledDuring("SendCommand", step)
+                .fails(RunbookError.OUTCOME_UNKNOWN)
+                .messageText()
+                .english())
         .startsWith("Systems Manager may still be running 1.");
   }
 

@@ -281,7 +281,7 @@ final class DispatchingWorker implements AutoCloseable {
       assertThat(catchThrowable(end::join)).hasCauseInstanceOf(ApplicationFailure.class);
       FailureDetails details =
           ((ApplicationFailure) end.exceptionNow()).getDetails().get(0, FailureDetails.class);
-      assertThat(details.code()).as(details.message()).isEqualTo(error.id());
+      assertThat(details.code()).as(details.messageText().english()).isEqualTo(error.id());
       return details;
     }
   }

@@ -14,11 +14,11 @@ import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.aws.procedure.UpdateAddon;
 import dev.tasuki.catalogue.aws.state.ComposedRead;
 import dev.tasuki.testing.LongSuite;
-import dev.tasuki.values.message.Sentences;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -130,7 +130,9 @@ class InterruptedAwsActionsIT {
       assertThat(look.fidelity()).isEqualTo(step.facts().dryRun());
     }
     assertThat(look.facts()).containsOnlyKeys(step.facts().approvalFacts());
-    assertThat(look.effects()).isNotEmpty().allMatch(Sentences::knows);
+    assertThat(look.effectTexts())
+        .isNotEmpty()
+        .noneMatch(it -> it.in(Locale.JAPANESE).equals(it.english()));
     assertThat(account.effects()).as("effects of a look").isEmpty();
     assertDone(row, step, step.act());
     assertThat(step.auditIds.sent()).hasSameSizeAs(row.texts("changes")).doesNotContain("");

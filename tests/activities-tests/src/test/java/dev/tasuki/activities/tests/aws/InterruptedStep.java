@@ -162,7 +162,8 @@ final class InterruptedStep implements Attempt, AwsCalls, InstantSource {
         assertThat(account.effects()).as("did not happen").isEmpty();
         yield act();
       }
-      case ProbeAnswer.CannotTell cannot -> throw new AssertionError(cannot.because());
+      case ProbeAnswer.CannotTell cannot ->
+          throw new AssertionError(cannot.becauseText().english());
     };
   }
 

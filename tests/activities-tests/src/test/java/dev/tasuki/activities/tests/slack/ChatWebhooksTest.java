@@ -30,6 +30,7 @@ import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.slack.RecordingIncidents;
 import dev.tasuki.sandbox.slack.Views;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -204,7 +205,7 @@ class ChatWebhooksTest {
 
   @Test
   void aPageOfAnIncidentIsPostedWithItsLink() {
-    assertThat(page("").missed()).isEmpty();
+    assertThat(Text.inEnglish(page("").missedTexts())).isEmpty();
     assertThat(teams)
         .singleElement()
         .asString()
@@ -218,11 +219,14 @@ class ChatWebhooksTest {
   void aFailureNamesTheWebhookAndNeverItsAddress() {
     teamsAnswers = 404;
     IncidentTold refused = page("");
-    assertThat(refused.missed()).singleElement().asString().contains("\"ops\"", "404");
+    assertThat(Text.inEnglish(refused.missedTexts()))
+        .singleElement()
+        .asString()
+        .contains("\"ops\"", "404");
     assertThat(refused.again()).isFalse();
 
     teamsAddress = "teams?" + SIGNATURE;
-    assertThat(page("").missed())
+    assertThat(Text.inEnglish(page("").missedTexts()))
         .singleElement()
         .asString()
         .contains("not an https address")
@@ -231,7 +235,9 @@ class ChatWebhooksTest {
     teamsAddress = server.url() + "/teams?" + SIGNATURE;
     server.close();
     IncidentTold unanswered = page("");
-    assertThat(unanswered.missed()).hasSize(2).noneMatch(why -> why.contains("s3cr3t"));
+    assertThat(Text.inEnglish(unanswered.missedTexts()))
+        .hasSize(2)
+        .noneMatch(why -> why.contains("s3cr3t"));
     assertThat(unanswered.again()).isTrue();
   }
 

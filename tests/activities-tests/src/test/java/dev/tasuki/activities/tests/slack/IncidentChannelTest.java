@@ -174,7 +174,7 @@ class IncidentChannelTest {
     for (int attempt = 1; attempt <= 2; attempt++) {
       IncidentTold told = call("one", "gone", "bob");
       assertThat(told.reached()).containsExactly("bob");
-      assertThat(told.missed())
+      assertThat(Text.inEnglish(told.missedTexts()))
           .containsExactly("gone could not be invited to the channel of the incident");
     }
     assertThat(slack.messages(channel)).hasSize(2);
@@ -196,14 +196,17 @@ class IncidentChannelTest {
     assertThatThrownBy(() -> announce(RecordingIncidents.ID, Optional.of(GROUP)))
         .hasMessageContaining("no channel");
     String channel = card();
-    assertThat(call("one", "bob").missed()).hasSize(1);
+    assertThat(Text.inEnglish(call("one", "bob").missedTexts())).hasSize(1);
     announce(RecordingIncidents.ID, Optional.of(GROUP));
     assertThat(slack.messages(channel).toString()).contains("Drain it?");
     assertThat(slack.channels(ALICE)).containsKey(channel);
     assertThat(slack.channels(BOB)).doesNotContainKey(channel);
 
     slack.faults().archive(channel);
-    assertThat(call("two", GROUP).missed()).singleElement().asString().contains("is_archived");
+    assertThat(Text.inEnglish(call("two", GROUP).missedTexts()))
+        .singleElement()
+        .asString()
+        .contains("is_archived");
     assertThat(slack.messages(prepared)).isEmpty();
     assertThat(slack.messages()).isEmpty();
   }
@@ -213,7 +216,8 @@ class IncidentChannelTest {
     incident.restrictedTo = GROUP;
     slack.takeScope("groups:write");
     assertThat(card()).isEmpty();
-    assertThat(call("one", GROUP).missed()).containsExactly("the incident has no channel in Slack");
+    assertThat(Text.inEnglish(call("one", GROUP).missedTexts()))
+        .containsExactly("the incident has no channel in Slack");
     announce("", Optional.of(GROUP));
     assertThat(slack.count("chat.postMessage")).isZero();
   }

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,11 +69,9 @@ class LongAndMarkedTextTest {
         Risk.ofWord(risk),
         new TreeMap<>(),
         new TreeMap<>(),
-        List.of(effect),
-        undo,
-        Fidelity.FULL,
-        List.of(),
-        Text.EMPTY);
+        List.of(Text.literal(effect)),
+        Text.literal(undo),
+        Fidelity.FULL);
   }
 
   private void asked(List<CoveredStep> steps, String... seen) throws Exception {
@@ -124,11 +123,9 @@ class LongAndMarkedTextTest {
             Risk.DISRUPTIVE,
             inputs,
             new TreeMap<>(),
-            effects,
-            sign.repeat(5_000),
-            Fidelity.FULL,
-            List.of(),
-            Text.EMPTY);
+            effects.stream().map(Text::literal).toList(),
+            Text.literal(sign.repeat(5_000)),
+            Fidelity.FULL);
     try (SlackFixture fixture = new SlackFixture()) {
       fixture.announce(
           Views.asking(now, Views.question(now, sign.repeat(1_000), List.of(step))),
@@ -148,11 +145,9 @@ class LongAndMarkedTextTest {
         Risk.ofWord(risk),
         new TreeMap<>(),
         new TreeMap<>(),
-        List.of(effects),
-        "none",
-        Fidelity.FULL,
-        List.of(),
-        Text.EMPTY);
+        Stream.of(effects).map(Text::literal).toList(),
+        Text.literal("none"),
+        Fidelity.FULL);
   }
 
   @Test

@@ -91,7 +91,7 @@ final class PageAnswersTest {
     letOnlyTheCsirtCommand();
     assertThat(read("", Instant.EPOCH)).isEqualTo(refused);
     on.configure("taro@", "hanako@");
-    assertThat(read("", Instant.EPOCH).notCounted())
+    assertThat(Text.inEnglish(read("", Instant.EPOCH).notCountedTexts()))
         .singleElement()
         .asString()
         .startsWith("Hanako Yamada acknowledged a page, but no single person");
