@@ -163,11 +163,10 @@ public final class Schedules {
         one.when().cron(),
         one.when().zone(),
         state,
-        note.english(),
+        note,
         one.times().next(now).filter(_ -> state == State.ACTIVE),
         there.getInfo().getOverlapSkipped(),
         there.getInfo().getMissedCatchupWindow(),
-        note,
         log.results(),
         log.lastSuccess(),
         log.problems().latest(),
@@ -212,7 +211,7 @@ public final class Schedules {
                 .read()
                 .noteOf(one.id())
                 .map(it -> Bounded.line(it, 500))
-                .orElseGet(() -> summary(one, outlooks()).note());
+                .orElseGet(() -> summary(one, outlooks()).noteText().english());
         if (!note.isEmpty() && !note.equals(request.seen().get())) {
           throw new RunbookException(
               RunbookError.QUESTION_CHANGED, Text.of("pause.not-as-seen", note));

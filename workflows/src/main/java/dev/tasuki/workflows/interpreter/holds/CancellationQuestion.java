@@ -100,7 +100,7 @@ public final class CancellationQuestion {
             new HeldStep(
                 HeldStep.CANCELLATION,
                 run.memory.pause.cancellations(),
-                why.english(),
+                why,
                 RunbookError.PAUSED.id(),
                 false,
                 !run.memory.isEnding()
@@ -111,7 +111,6 @@ public final class CancellationQuestion {
                 new TreeMap<>(),
                 List.of(),
                 List.of(),
-                false,
-                why));
+                false));
   }
 }

@@ -10,8 +10,8 @@ import com.google.common.collect.Comparators;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.values.altered.Alterations;
-import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.message.WithEnglish;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -92,8 +92,8 @@ public final class RunMemory {
   private Optional<String> caveat = Optional.empty();
   private Optional<RunState> outcome = Optional.empty();
 
-  private String message = "";
-  @Beside private Text messageText = Text.EMPTY;
+  @WithEnglish("message")
+  private Text messageText = Text.EMPTY;
 
   /** For {@code Clicks}: the reply to each click, so that a resent click counts once. */
   public final SortedMap<String, String> clicks = new TreeMap<>();
@@ -102,8 +102,8 @@ public final class RunMemory {
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public final SortedMap<String, Text> clickTexts = new TreeMap<>();
 
-  private List<String> notes = List.of();
-  @Beside private List<Text> noteTexts = List.of();
+  @WithEnglish("notes")
+  private List<Text> noteTexts = List.of();
 
   public Optional<Instant> started() {
     return started;
@@ -219,22 +219,21 @@ public final class RunMemory {
   }
 
   public Text message() {
-    return Text.beside(message, messageText);
+    return messageText;
   }
 
   public void end(RunState how, Text result) {
     outcome = Optional.of(how);
-    message = result.english();
+
     messageText = result;
   }
 
   public List<Text> notes() {
-    return Text.beside(notes, noteTexts);
+    return noteTexts;
   }
 
   public void addNote(Text note) {
     noteTexts = Stream.concat(notes().stream(), Stream.of(note)).toList();
-    notes = Text.inEnglish(noteTexts);
   }
 
   /** See {@link Ending#leave}. */
@@ -260,14 +259,7 @@ public final class RunMemory {
    * @param stop whether a user stopped the run, so that running work is cancelled, not just awaited
    */
   public record Ending(
-      RunState outcome, String message, boolean undo, boolean stop, @Beside Text messageText) {
-    public Ending {
-      messageText = Text.beside(message, messageText);
-    }
-
-    public Ending(RunState outcome, Text message, boolean undo, boolean stop) {
-      this(outcome, message.english(), undo, stop, message);
-    }
+      RunState outcome, @WithEnglish("message") Text messageText, boolean undo, boolean stop) {
 
     /** Whether the run ends without any undo or {@code finally} step. */
     public boolean leave() {
