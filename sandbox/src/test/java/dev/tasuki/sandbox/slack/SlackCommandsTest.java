@@ -8,7 +8,6 @@ import dev.tasuki.protocol.api.RepeatedStart;
 import dev.tasuki.protocol.api.ScheduleRequest;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.TakeRequest;
-import dev.tasuki.protocol.command.FrontEnd;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.signed.BrokenGate;
 import dev.tasuki.runs.view.ReviewView;
@@ -18,7 +17,6 @@ import dev.tasuki.runs.view.loop.LeftOut;
 import dev.tasuki.runs.view.loop.LoopView;
 import dev.tasuki.slack.run.RunButtons;
 import dev.tasuki.starter.run.StartChoices;
-import dev.tasuki.starter.slack.dialog.Dialogs;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.Instant;
@@ -36,22 +34,6 @@ final class SlackCommandsTest {
   SlackCommandsTest() throws IOException {
     fixture = new SlackFixture();
     alice = fixture.slack.as(SlackFixture.ALICE);
-  }
-
-  @Test
-  void everyCommandHasAWordOrAButtonUnlessAReasonIsStated() {
-    Dialogs dialogs =
-        new Dialogs(
-            fixture.service,
-            fixture.incidents,
-            fixture.status,
-            fixture.standing,
-            fixture.configuration,
-            fixture.clock);
-
-    assertThat(dialogs.offered())
-        .as("a command is offered, or else a CommandGap says why not")
-        .hasSameElementsAs(FrontEnd.SLACK.commands());
   }
 
   @Test

@@ -34,7 +34,7 @@ final class SlackPageTest {
       MarkdownPage.CHECKOUT.resolve("starter/src/main/java/dev/tasuki/starter/slack/dialog");
 
   /** Other spellings, which the help leaves out. */
-  private static final Set<String> HIDDEN = Set.of("--help", "oncall");
+  private static final Set<String> HIDDEN = Set.of("--help", "oncall", "drill");
 
   @AutoClose private final SlackFixture fixture;
   private final Dialogs dialogs;

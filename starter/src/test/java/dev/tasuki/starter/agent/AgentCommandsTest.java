@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.io.Resources;
-import dev.tasuki.protocol.command.FrontEnd;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.util.List;
@@ -27,12 +26,5 @@ final class AgentCommandsTest {
   @Test
   void everyToolIsDescribedToAgents() {
     assertThat(described).containsExactlyInAnyOrder(AgentTool.values());
-  }
-
-  @Test
-  void everyCommandHasAToolUnlessAReasonIsStated() {
-    assertThat(described.stream().flatMap(tool -> tool.commands().stream()))
-        .as("a command is offered, or else a CommandGap says why not")
-        .hasSameElementsAs(FrontEnd.MCP.commands());
   }
 }

@@ -29,7 +29,6 @@ class BuiltKeysTest {
     "diagnose.unread., catalogue.kubernetes.diagnosis.Unread$Why, ''",
     "dialog.form., catalogue.TargetKind, NONE",
     "dialog.mode., record.Mode, ''",
-    "gap., protocol.command.CommandGap, ''",
     "incidents.drill.ended., incidents.drill.DrillProgress$Why, ''",
     "incidents.report.change., incidents.report.ReportedChange$Fate, ''",
     "incidents.timeline.phase., incidents.model.IncidentPhase, CLOSED",

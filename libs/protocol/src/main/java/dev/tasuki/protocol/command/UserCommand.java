@@ -1,25 +1,16 @@
 package dev.tasuki.protocol.command;
 
-import dev.tasuki.incidents.model.IncidentCommandNames;
 import dev.tasuki.runs.signed.WayOn;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Everything that a user can ask of a starter. Each {@link FrontEnd} offers every one of them,
- * unless a {@link CommandGap} says why it does not.
+ * The commands that several front ends name in their forms and checks, and whether each needs a
+ * reason. A command that only one front end offers needs no constant.
  */
 public enum UserCommand {
-  LIST_FAILURES("failures"),
-  FIND_RUNBOOKS("runbooks"),
-  PLAN("plan"),
-  START("start"),
-  RERUN("rerun"),
-  LIST_DELAYED("delayed"),
   CANCEL_DELAYED("delayed cancel"),
   FIX("fix"),
-  LIST_RUNS("runs"),
-  SHOW_RUN("show"),
   APPROVE("approve"),
   DENY("deny", Reason.REQUIRED),
   BREAK_GLASS("break-glass", Reason.REQUIRED),
@@ -38,38 +29,17 @@ public enum UserCommand {
   ABORT("abort", Reason.REQUIRED),
   PAUSE("pause", Reason.REQUIRED),
   RESUME("resume"),
-  LIST_ALERTS("alerts"),
-  LIST_TEMPORARY("temporary"),
-  LIST_FREEZES("freezes"),
   DECLARE_FREEZE("freezes declare", Reason.REQUIRED),
   LIFT_FREEZE("freezes lift"),
-  LIST_BREAKERS("breakers"),
   CLOSE_BREAKER("breakers close", Reason.REQUIRED),
-  LIST_STANDING("standing"),
-  SHOW_STANDING("standing show"),
   REQUEST_STANDING("standing request", Reason.REQUIRED),
   GRANT_STANDING("standing grant"),
   REVOKE_STANDING("standing revoke", Reason.REQUIRED),
-  LIST_LOCKS("locks"),
   TAKE_LOCK("locks take", Reason.REQUIRED),
-  LIST_ON_CALL("on-call"),
   TAKE_SHIFT("on-call take"),
   GIVE_BACK_SHIFT("on-call give-back"),
-  LIST_SCHEDULES("schedules"),
   PAUSE_SCHEDULE("schedules pause", Reason.REQUIRED),
-  RESUME_SCHEDULE("schedules resume", Reason.REQUIRED),
-  SHOW_READINESS("schedules readiness"),
-  START_DRILL("drill start"),
-  SHOW_DRILLS("drill show"),
-  ABORT_DRILL("drill abort"),
-  OPEN_INCIDENT("incident open"),
-  LIST_INCIDENTS("incident list"),
-  SHOW_INCIDENT("incident show"),
-  SHOW_REPORT("incident report"),
-  SHOW_METRICS("incident metrics"),
-  ADD_FACT("incident fact"),
-  /** Stands for all the others of {@link IncidentCommandNames#ofUsers}. */
-  COMMAND_INCIDENT("incident COMMAND");
+  RESUME_SCHEDULE("schedules resume", Reason.REQUIRED);
 
   private enum Reason {
     REQUIRED,
@@ -91,11 +61,6 @@ public enum UserCommand {
   /** The command with exactly these words. */
   public static Optional<UserCommand> named(String words) {
     return Stream.of(values()).filter(command -> command.words.equals(words)).findFirst();
-  }
-
-  /** The command that stands for one of {@link IncidentCommandNames#ofUsers}. */
-  public static UserCommand ofIncident(String name) {
-    return named("incident " + name).orElse(COMMAND_INCIDENT);
   }
 
   public static UserCommand of(WayOn way) {

@@ -1,7 +1,4 @@
-/**
- * The commands that users give to a starter, and which front end offers each. Start at {@link
- * UserCommand}.
- */
+/** The commands that several front ends share. Start at {@link UserCommand}. */
 @NullMarked
 package dev.tasuki.protocol.command;
 

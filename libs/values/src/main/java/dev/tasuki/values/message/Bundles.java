@@ -139,7 +139,6 @@ final class Bundles {
           "dialog",
           "draft",
           "evidence-page",
-          "gap",
           "incidents",
           "local",
           "log",

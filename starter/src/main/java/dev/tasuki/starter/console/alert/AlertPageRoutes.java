@@ -2,12 +2,10 @@ package dev.tasuki.starter.console.alert;
 
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.protocol.api.AlertEntry;
-import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
-import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.status.StatusService;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -32,7 +30,6 @@ final class AlertPageRoutes {
   }
 
   @Get
-  @Offers(UserCommand.LIST_ALERTS)
   HttpResponse<?> show(HttpRequest<?> request) {
     return visits.show(request, this::page);
   }

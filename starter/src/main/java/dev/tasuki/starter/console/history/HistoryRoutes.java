@@ -5,7 +5,6 @@ import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.protocol.api.DelayedStart;
-import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.starter.console.ConsoleOn;
@@ -17,7 +16,6 @@ import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.form.FormValues;
 import dev.tasuki.starter.console.form.Input;
-import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.console.history.HistoryPage.Listed;
 import dev.tasuki.starter.console.history.HistoryPage.RunList;
 import dev.tasuki.starter.delayed.DelayedStarts;
@@ -92,7 +90,6 @@ final class HistoryRoutes {
   }
 
   @Get("/history")
-  @Offers(UserCommand.LIST_RUNS)
   HttpResponse<?> show(HttpRequest<?> request) {
     return visits.show(request, this::page);
   }

@@ -2,7 +2,6 @@ package dev.tasuki.starter.console.inbox;
 
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.incidents.model.IncidentView;
-import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.protocol.policy.Quorum;
 import dev.tasuki.runs.signed.Person;
@@ -12,7 +11,6 @@ import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
-import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.console.inbox.WaitingRuns.Row;
 import dev.tasuki.starter.console.run.StepRow;
 import dev.tasuki.starter.library.RunbookTitles;
@@ -71,14 +69,12 @@ final class InboxRoutes {
   }
 
   @Get
-  @Offers({UserCommand.LIST_FAILURES, UserCommand.LIST_TEMPORARY})
   HttpResponse<?> show(HttpRequest<?> request) {
     return visits.show(request, this::page);
   }
 
   @Post
   @Consumes(MediaType.ALL)
-  @Offers(UserCommand.FIX)
   HttpResponse<?> fix(HttpRequest<?> request, @Body byte[] body) {
     return visits.act(request, body, fixes::answer, this::page);
   }

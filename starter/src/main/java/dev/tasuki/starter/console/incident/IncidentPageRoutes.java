@@ -11,7 +11,6 @@ import dev.tasuki.incidents.report.MetricsText;
 import dev.tasuki.incidents.report.ReportChart;
 import dev.tasuki.incidents.report.ReportText;
 import dev.tasuki.incidents.text.IncidentText;
-import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.protocol.policy.IncidentRights;
 import dev.tasuki.record.Target;
@@ -23,7 +22,6 @@ import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.form.ActionForm;
 import dev.tasuki.starter.console.form.Input;
-import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.report.ReportPdf;
 import dev.tasuki.starter.run.ConfiguredTargets;
@@ -73,14 +71,12 @@ final class IncidentPageRoutes {
   }
 
   @Get
-  @Offers(UserCommand.LIST_INCIDENTS)
   HttpResponse<?> list(HttpRequest<?> request) {
     return visits.show(request, this::listing);
   }
 
   @Post
   @Consumes(MediaType.ALL)
-  @Offers(UserCommand.OPEN_INCIDENT)
   HttpResponse<?> open(HttpRequest<?> request, @Body byte[] body) {
     return visits.act(
         request,
@@ -97,20 +93,17 @@ final class IncidentPageRoutes {
   }
 
   @Get("/{id}")
-  @Offers(UserCommand.SHOW_INCIDENT)
   HttpResponse<?> show(HttpRequest<?> request, String id) {
     return visits.show(request, visit -> page(visit, id));
   }
 
   @Post("/{id}")
   @Consumes(MediaType.ALL)
-  @Offers({UserCommand.ADD_FACT, UserCommand.COMMAND_INCIDENT})
   HttpResponse<?> act(HttpRequest<?> request, String id, @Body byte[] body) {
     return visits.act(request, body, visit -> order(visit, id), visit -> page(visit, id));
   }
 
   @Get("/{id}/report")
-  @Offers(UserCommand.SHOW_REPORT)
   HttpResponse<?> showReport(HttpRequest<?> request, String id) {
     return visits.show(request, visit -> report(visit, id));
   }
@@ -140,7 +133,6 @@ final class IncidentPageRoutes {
 
   /** The metrics of the present quarter, in the installation's time zone. */
   @Get("/metrics.pdf")
-  @Offers(UserCommand.SHOW_METRICS)
   HttpResponse<?> metrics(HttpRequest<?> request) {
     return visits.show(request, this::quarter);
   }

@@ -24,7 +24,6 @@ import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.Reading;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
-import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.console.inbox.FixClicks;
 import dev.tasuki.starter.console.inbox.WaitingRuns;
 import dev.tasuki.starter.decision.Decisions;
@@ -116,7 +115,6 @@ final class RunPageRoutes {
   }
 
   @Get
-  @Offers(UserCommand.SHOW_RUN)
   HttpResponse<?> show(HttpRequest<?> request, String id) {
     return visits.show(request, visit -> page(visit, id));
   }
@@ -154,7 +152,6 @@ final class RunPageRoutes {
 
   @Post
   @Consumes(MediaType.ALL)
-  @Offers(UserCommand.RERUN_FAILED)
   HttpResponse<?> act(HttpRequest<?> request, String id, @Body byte[] body) {
     return visits.act(
         request,

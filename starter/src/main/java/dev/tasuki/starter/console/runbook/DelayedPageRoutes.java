@@ -8,7 +8,6 @@ import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.form.ActionForm;
-import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.delayed.DelayedStarts;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -38,14 +37,12 @@ final class DelayedPageRoutes {
   }
 
   @Get
-  @Offers(UserCommand.LIST_DELAYED)
   HttpResponse<?> show(HttpRequest<?> request) {
     return visits.show(request, this::page);
   }
 
   @Post
   @Consumes(MediaType.ALL)
-  @Offers(UserCommand.CANCEL_DELAYED)
   HttpResponse<?> cancel(HttpRequest<?> request, @Body byte[] body) {
     return visits.act(
         request,

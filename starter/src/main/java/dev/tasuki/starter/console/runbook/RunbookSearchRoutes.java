@@ -1,13 +1,11 @@
 package dev.tasuki.starter.console.runbook;
 
 import dev.tasuki.configuration.console.ConsoleLinks;
-import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runbook.search.RunbookSearch;
 import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
-import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.console.runbook.RunbookScreen.Found;
 import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.library.Runbooks;
@@ -45,7 +43,6 @@ final class RunbookSearchRoutes {
   }
 
   @Get
-  @Offers(UserCommand.FIND_RUNBOOKS)
   HttpResponse<?> search(HttpRequest<?> request) {
     return visits.show(request, visit -> new PageReply.Screen("runbooks", listing(visit)));
   }

@@ -9,7 +9,6 @@ import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.RepeatedStart;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
-import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -28,7 +27,6 @@ import dev.tasuki.starter.console.form.ActionForm;
 import dev.tasuki.starter.console.form.FileInputs;
 import dev.tasuki.starter.console.form.FormValues;
 import dev.tasuki.starter.console.form.Input;
-import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.console.form.ParameterInputs;
 import dev.tasuki.starter.delayed.DelayedStarts;
 import dev.tasuki.starter.failure.RunsAgain;
@@ -98,7 +96,6 @@ final class StartRoutes {
   }
 
   @Get
-  @Offers(UserCommand.RERUN)
   HttpResponse<?> show(HttpRequest<?> request, String id) {
     return visits.show(
         request,
@@ -116,7 +113,6 @@ final class StartRoutes {
 
   @Post
   @Consumes(MediaType.ALL)
-  @Offers({UserCommand.PLAN, UserCommand.START})
   HttpResponse<?> act(HttpRequest<?> request, String id, @Body byte[] body) {
     FileInputs files = new FileInputs(uploads, request, body);
     return visits.act(

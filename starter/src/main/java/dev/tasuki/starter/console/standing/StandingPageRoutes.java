@@ -10,7 +10,6 @@ import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.form.FormValues;
-import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.standing.StandingApprovals;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -38,7 +37,6 @@ final class StandingPageRoutes {
   }
 
   @Get
-  @Offers(UserCommand.LIST_STANDING)
   HttpResponse<?> list(HttpRequest<?> request) {
     return visits.show(
         request,
@@ -56,7 +54,6 @@ final class StandingPageRoutes {
 
   @Post("/request")
   @Consumes(MediaType.ALL)
-  @Offers(UserCommand.REQUEST_STANDING)
   HttpResponse<?> request(HttpRequest<?> request, @Body byte[] body) {
     return visits.act(
         request,
@@ -66,14 +63,12 @@ final class StandingPageRoutes {
   }
 
   @Get("/{id}")
-  @Offers(UserCommand.SHOW_STANDING)
   HttpResponse<?> show(HttpRequest<?> request, String id) {
     return visits.show(request, visit -> page(visit, id));
   }
 
   @Post("/{id}")
   @Consumes(MediaType.ALL)
-  @Offers({UserCommand.GRANT_STANDING, UserCommand.REVOKE_STANDING})
   HttpResponse<?> act(HttpRequest<?> request, String id, @Body byte[] body) {
     return visits.act(
         request, body, visit -> moved(visit, decide(visit, id)), visit -> page(visit, id));

@@ -2,7 +2,6 @@ package dev.tasuki.starter.console.status;
 
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.configuration.policy.Verb;
-import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
@@ -11,7 +10,6 @@ import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.Reading;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
-import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.lock.RunLocks;
 import dev.tasuki.starter.oncall.OnCallShifts;
 import dev.tasuki.starter.run.ConfiguredTargets;
@@ -64,14 +62,6 @@ final class StatusRoutes {
   }
 
   @Get
-  @Offers({
-    UserCommand.LIST_FREEZES,
-    UserCommand.LIST_BREAKERS,
-    UserCommand.LIST_LOCKS,
-    UserCommand.LIST_ON_CALL,
-    UserCommand.LIST_SCHEDULES,
-    UserCommand.SHOW_READINESS
-  })
   HttpResponse<?> show(HttpRequest<?> request) {
     return visits.show(request, this::page);
   }

@@ -2,8 +2,6 @@ package dev.tasuki.starter.slack.dialog;
 
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.protocol.command.CommandGap;
-import dev.tasuki.protocol.command.FrontEnd;
 import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.signed.WayOn;
@@ -17,11 +15,9 @@ import dev.tasuki.starter.status.StatusService;
 import dev.tasuki.values.problem.NearestName;
 import java.time.InstantSource;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -29,8 +25,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The tables of words, buttons and forms, by the commands that they stand for. A new one is a line
- * here, and a word also one in {@link SlackHelp}.
+ * The tables of words, buttons and forms. A new one is a line here, and a word also one in {@link
+ * SlackHelp}.
  */
 public final class Dialogs {
   private static final Set<String> WORDS_WITHOUT_WINDOW =
@@ -53,7 +49,6 @@ public final class Dialogs {
       new TreeMap<>();
   private final Map<String, Function<PersonRequest, SlackReply>> buttons = new TreeMap<>();
   private final Map<String, Function<PersonRequest, SlackReply>> forms = new TreeMap<>();
-  private final Set<UserCommand> offered = EnumSet.noneOf(UserCommand.class);
   private final LoadedChoices choices;
   private final IncidentDialog incident;
 
@@ -80,50 +75,43 @@ public final class Dialogs {
     AnswerDialog answer = new AnswerDialog(service);
     PauseDialog pause = new PauseDialog(service);
 
-    alias((visit, _) -> home.home(visit), "");
-    alias(
+    word((visit, _) -> home.home(visit), "", "failures", "temporary");
+    word(
         (visit, typed) -> SlackReply.Said.of(SlackHelp.about(typed.words(), visit.language())),
         "help",
         "--help");
-    alias((visit, _) -> home.mine(visit), "mine");
-    word(UserCommand.LIST_FAILURES, (visit, _) -> home.home(visit));
-    word(UserCommand.LIST_TEMPORARY, (visit, _) -> home.home(visit));
-    word(UserCommand.FIND_RUNBOOKS, search::typed, "search");
-    for (UserCommand command : List.of(UserCommand.START, UserCommand.PLAN)) {
-      word(
-          command,
-          (visit, typed) ->
-              typed.words().isEmpty() ? search.typed(visit, typed) : start.typed(visit, typed));
-    }
-    word(UserCommand.RERUN, start::typedAgain);
+    word((visit, _) -> home.mine(visit), "mine");
+    word(search::typed, "runbooks", "search");
+    word(
+        (visit, typed) ->
+            typed.words().isEmpty() ? search.typed(visit, typed) : start.typed(visit, typed),
+        "start",
+        "plan");
+    word(start::typedAgain, "rerun");
     buttons.put(RunButtons.AGAIN, visit -> start.again(visit, visit.request().value()));
     DelayedDialog delayed = new DelayedDialog(service);
-    word(UserCommand.LIST_DELAYED, delayed::list);
-    word(UserCommand.CANCEL_DELAYED, delayed::typedCancel);
+    word(delayed::list, "delayed");
+    word(delayed::typedCancel, "delayed cancel");
     buttons.put(DelayedDialog.CANCEL, visit -> delayed.cancel(visit, visit.request().value()));
-    word(UserCommand.LIST_RUNS, run::status, "status");
-    word(UserCommand.SHOW_RUN, run::show);
-    word(UserCommand.APPROVE, run::show);
-    word(UserCommand.ANSWER, run::show);
-    word(UserCommand.DENY, run::deny);
-    word(UserCommand.REVIEW, decision::askReview);
-    word(UserCommand.PAUSE, pause::typed);
-    word(UserCommand.RESUME, pause::typed);
+    word(run::status, "runs", "status");
+    word(run::show, "show", "approve", "answer");
+    word(run::deny, "deny");
+    word(decision::askReview, "review");
+    word(pause::typed, "pause", "resume");
     for (WayOn way : WayOn.values()) {
-      word(UserCommand.of(way), way == WayOn.ABORT ? held::typedStop : run::show);
+      word(way == WayOn.ABORT ? held::typedStop : run::show, UserCommand.of(way).words());
       dialog(
           RunButtons.way(way.word()),
           visit -> held.ask(visit, way),
           visit -> held.ordered(visit, way));
     }
-    alias(held::typedStop, "stop");
-    word(UserCommand.RERUN_FAILED, run::typedRerun);
+    word(held::typedStop, "stop");
+    word(run::typedRerun, "rerun-failed");
     dialog(RunButtons.RERUN, visit -> run.askRerun(visit, visit.request().value()), run::rerun);
     OnCallDialog onCall = new OnCallDialog(service, clock);
-    word(UserCommand.LIST_ON_CALL, onCall::typed, "oncall");
-    word(UserCommand.TAKE_SHIFT, onCall::typed);
-    word(UserCommand.GIVE_BACK_SHIFT, onCall::typed);
-    word(UserCommand.LIST_LOCKS, home::locks);
+    word(onCall::typed, "on-call", "oncall", "on-call take", "on-call give-back");
+    word(home::locks, "locks");
+    word(Dialogs::drill, "drill");
     statusWords(new StatusDialog(status));
     standingDialogs(new StandingDialog(standing, configuration, clock));
 
@@ -131,7 +119,7 @@ public final class Dialogs {
     buttons.put(RunButtons.DETAILS, run::details);
     buttons.put(ListPage.NEXT, home::next);
     buttons.put(RunButtons.EXECUTE, start::execute);
-    button(UserCommand.FIX, RunButtons.FIX, visit -> start.fix(visit, run));
+    buttons.put(RunButtons.FIX, visit -> start.fix(visit, run));
     buttons.put(StartOffer.ACTION, form::offered);
     buttons.put(StartForm.TARGET, form::targetChosen);
     buttons.put(ApprovalReference.APPROVE, decision::approve);
@@ -141,7 +129,7 @@ public final class Dialogs {
     dialog(StartDialog.PLAN, start::plan, start::confirmed);
     dialog(ApprovalReference.APPROVE_TYPED, decision::askName, decision::named);
     dialog(ApprovalReference.DENY, decision::askReason, decision::denied);
-    button(UserCommand.BREAK_GLASS, DecisionDialog.BREAK_GLASS, decision::askBreakGlass);
+    buttons.put(DecisionDialog.BREAK_GLASS, decision::askBreakGlass);
     forms.put(DecisionDialog.BREAK_GLASS, decision::breakGlass);
     dialog(RunButtons.ANSWER, answer::ask, answer::sent);
     dialog(RunButtons.PAUSE, pause::askPause, pause::sent);
@@ -151,25 +139,24 @@ public final class Dialogs {
   }
 
   private void statusWords(StatusDialog status) {
-    word(UserCommand.LIST_ALERTS, status::alerts);
-    word(UserCommand.LIST_FREEZES, status::freezes);
-    word(UserCommand.DECLARE_FREEZE, status::declare);
-    word(UserCommand.LIFT_FREEZE, status::lift);
-    word(UserCommand.LIST_BREAKERS, status::breakers);
-    word(UserCommand.CLOSE_BREAKER, status::close);
-    word(UserCommand.TAKE_LOCK, status::take);
-    word(UserCommand.LIST_SCHEDULES, status::schedules);
-    word(UserCommand.PAUSE_SCHEDULE, status::pause);
-    word(UserCommand.RESUME_SCHEDULE, status::resume);
-    word(UserCommand.SHOW_READINESS, status::readiness);
+    word(status::alerts, "alerts");
+    word(status::freezes, "freezes");
+    word(status::declare, "freezes declare");
+    word(status::lift, "freezes lift");
+    word(status::breakers, "breakers");
+    word(status::close, "breakers close");
+    word(status::take, "locks take");
+    word(status::schedules, "schedules");
+    word(status::pause, "schedules pause");
+    word(status::resume, "schedules resume");
+    word(status::readiness, "schedules readiness");
   }
 
   private void standingDialogs(StandingDialog standing) {
-    word(UserCommand.LIST_STANDING, standing::list);
-    word(UserCommand.SHOW_STANDING, standing::show);
-    word(UserCommand.GRANT_STANDING, standing::show);
-    word(UserCommand.REQUEST_STANDING, standing::request);
-    word(UserCommand.REVOKE_STANDING, standing::typedRevoke);
+    word(standing::list, "standing");
+    word(standing::show, "standing show", "standing grant");
+    word(standing::request, "standing request");
+    word(standing::typedRevoke, "standing revoke");
     dialog(RunButtons.SHOW_STANDING, standing::review, standing::granted);
     dialog(
         RunButtons.REVOKE_STANDING,
@@ -178,7 +165,6 @@ public final class Dialogs {
   }
 
   private void incidentDialogs(OpeningDialog opening) {
-    offered.addAll(incident.words().keySet());
     dialog(OpeningDialog.FORM, asked -> opening.ask(asked, ""), opening::sent);
     buttons.put(IncidentButtons.of("show"), asked -> incident.show(asked, asked.request().value()));
     buttons.put(
@@ -188,7 +174,7 @@ public final class Dialogs {
     buttons.put(IncidentButtons.of("more"), incident::more);
     for (IncidentCommands.Form form : IncidentCommands.ALL) {
       String name = IncidentButtons.of(form.word());
-      button(UserCommand.ofIncident(form.word()), name, asked -> incident.clicked(asked, form));
+      buttons.put(name, asked -> incident.clicked(asked, form));
       forms.put(name, asked -> incident.sent(asked, form));
     }
   }
@@ -196,11 +182,6 @@ public final class Dialogs {
   /** What can be typed after {@code /runbook}, apart from the commands of incidents. */
   public Set<String> words() {
     return Collections.unmodifiableSet(words.keySet());
-  }
-
-  /** The commands that have a word or a button. */
-  public Set<UserCommand> offered() {
-    return Collections.unmodifiableSet(offered);
   }
 
   /**
@@ -242,10 +223,6 @@ public final class Dialogs {
   private SlackReply command(PersonRequest visit) {
     String[] line = IncidentDialog.firstWord(TypedCommand.unescaped(visit.request().value()));
     String firstTwo = firstTwo(line);
-    Optional<CommandGap> gap = UserCommand.named(firstTwo).flatMap(FrontEnd.SLACK::gap);
-    if (gap.isPresent()) {
-      throw Declined.usage("dialog.typed.gap", firstTwo, gap.get().why(visit.language()));
-    }
     if (TypedCommand.narrow(line[0]).matches("(?i)incidents?")) {
       return incident.typed(visit, line.length > 1 ? line[1] : "");
     }
@@ -266,28 +243,16 @@ public final class Dialogs {
     return TypedCommand.narrow(line[0] + second).toLowerCase(Locale.ROOT);
   }
 
+  /** Whoever types this may want to end a drill at once, and is told how. */
+  private static SlackReply drill(PersonRequest visit, TypedCommand typed) {
+    throw Declined.usage("dialog.typed.drill");
+  }
+
   private static SlackReply unknown(PersonRequest visit) {
     return new SlackReply.Refused(Declined.usage("dialog.not-ours").markup(visit.language()));
   }
 
-  private void word(
-      UserCommand command,
-      BiFunction<PersonRequest, TypedCommand, SlackReply> handler,
-      String... aliases) {
-    offered.add(command);
-    words.put(command.words(), handler);
-    alias(handler, aliases);
-  }
-
-  /** Registers the button for a command, which may or may not also have a typed form. */
-  private void button(
-      UserCommand command, String name, Function<PersonRequest, SlackReply> clicked) {
-    offered.add(command);
-    buttons.put(name, clicked);
-  }
-
-  /** Words that only Slack has. */
-  private void alias(BiFunction<PersonRequest, TypedCommand, SlackReply> handler, String... names) {
+  private void word(BiFunction<PersonRequest, TypedCommand, SlackReply> handler, String... names) {
     Stream.of(names).forEach(name -> words.put(name, handler));
   }
 

@@ -5,7 +5,6 @@ import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentCommandNames;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.text.IncidentText;
-import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.incident.IncidentButtons;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -45,26 +43,17 @@ record IncidentDialog(
     String[] parts = firstWord(line);
     String word = TypedCommand.narrow(parts[0]).toLowerCase(Locale.ROOT);
     String rest = parts.length > 1 ? parts[1] : "";
-    Optional<BiFunction<PersonRequest, String, SlackReply>> handler =
-        UserCommand.named("incident " + word).map(words()::get);
-    if (handler.isPresent()) {
-      return handler.get().apply(asked, rest);
-    }
     return switch (word) {
       case "" -> here(asked).map(id -> show(asked, id)).orElseGet(() -> list(asked));
       case "help" -> SlackReply.Said.of(asked.text("dialog.incident.help"));
+      case "list" -> list(asked);
+      case "open" -> new OpeningDialog(service, configuration).ask(asked, rest);
+      case "show" -> show(asked, about(asked, rest, false).id());
+      case "report" -> report(asked, about(asked, rest, false).id());
+      case "metrics" -> throw Declined.usage("dialog.incident.metrics");
       case "summary" -> summary(asked, about(asked, rest, false).id());
       default -> command(asked, form(word), rest);
     };
-  }
-
-  /** The typed commands besides {@link IncidentCommands}. Each gets the rest of the line. */
-  Map<UserCommand, BiFunction<PersonRequest, String, SlackReply>> words() {
-    return Map.of(
-        UserCommand.LIST_INCIDENTS, (asked, _) -> list(asked),
-        UserCommand.OPEN_INCIDENT, new OpeningDialog(service, configuration)::ask,
-        UserCommand.SHOW_INCIDENT, (asked, rest) -> show(asked, about(asked, rest, false).id()),
-        UserCommand.SHOW_REPORT, (asked, rest) -> report(asked, about(asked, rest, false).id()));
   }
 
   /** Whether a typed line has all that its command needs, so that no window will follow. */

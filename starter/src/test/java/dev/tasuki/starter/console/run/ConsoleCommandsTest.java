@@ -2,12 +2,10 @@ package dev.tasuki.starter.console.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.tasuki.configuration.policy.Allowance;
 import dev.tasuki.protocol.api.FreezeView;
 import dev.tasuki.protocol.api.LockSummary;
 import dev.tasuki.protocol.api.ScheduleSummary;
-import dev.tasuki.protocol.command.FrontEnd;
 import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.protocol.oncall.OnCallView;
 import dev.tasuki.protocol.policy.Allowances;
@@ -33,48 +31,26 @@ import dev.tasuki.runs.view.parts.RunResults;
 import dev.tasuki.runs.view.parts.StartDetails;
 import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.console.Visit;
-import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.form.ActionForm;
 import dev.tasuki.starter.console.form.FormValues;
-import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.console.status.StatusForms;
 import dev.tasuki.starter.console.status.StatusOrders;
 import dev.tasuki.testing.SampleRequest;
 import dev.tasuki.values.message.Text;
-import io.micronaut.http.annotation.Get;
-import io.micronaut.http.annotation.Post;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class ConsoleCommandsTest {
   private static final Instant NOW = Instant.parse("2026-11-22T03:00:00Z");
   private static final List<String> SRE = List.of("@sre");
-
-  @Test
-  void everyCommandHasAPageOrAFormUnlessAReasonIsStated() {
-    Set<UserCommand> offered = EnumSet.copyOf(RunOrders.commands());
-    offered.addAll(StatusOrders.commands());
-    new ClassFileImporter()
-        .importPackagesOf(Visits.class).stream()
-            .flatMap(type -> type.getMethods().stream())
-            .filter(route -> route.isAnnotatedWith(Get.class) || route.isAnnotatedWith(Post.class))
-            .flatMap(route -> route.tryGetAnnotationOfType(Offers.class).stream())
-            .forEach(offers -> offered.addAll(List.of(offers.value())));
-
-    assertThat(offered)
-        .as("a command is offered, or else a CommandGap says why not")
-        .hasSameElementsAs(FrontEnd.CONSOLE.commands());
-  }
 
   @ParameterizedTest
   @CsvSource({"en", "ja"})
