@@ -26,7 +26,7 @@
     </dependency>
     <dependency>
       <groupId>dev.tasuki</groupId>
-      <artifactId>sandbox</artifactId>
+      <artifactId>slack</artifactId>
     </dependency>
     <dependency>
       <groupId>com.nimbusds</groupId>
@@ -58,10 +58,37 @@
       <artifactId>testing</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>sandbox</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>arrows</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <message>The command line starts the sandbox as a process. Only its tests may use the fakes.</message>
+                  <excludes>
+                    <exclude>dev.tasuki:sandbox:*:jar:compile</exclude>
+                    <exclude>dev.tasuki:sandbox:*:jar:runtime</exclude>
+                  </excludes>
+                </bannedDependencies>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- For the version that "tasuki" says. It stands in this module, which hardly any other is compiled against, since it changes with each commit. -->
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>

@@ -42,6 +42,10 @@
       <groupId>dev.tasuki</groupId>
       <artifactId>test-runner</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>sandbox</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

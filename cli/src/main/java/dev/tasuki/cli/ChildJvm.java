@@ -33,7 +33,8 @@ public final class ChildJvm {
   /** Prepares the same service, for a supervisor to start. */
   public ProcessBuilder service(
       Program program, List<String> arguments, SortedMap<String, String> more) {
-    return builder(program, List.of("-XX:+ExitOnOutOfMemoryError"), arguments, more);
+    List<String> options = List.of("-XX:+ExitOnOutOfMemoryError");
+    return builder(program, JavaOptions.of(options, terminal.environment()), arguments, more);
   }
 
   /**
@@ -49,6 +50,11 @@ public final class ChildJvm {
     options.addAll(List.of("-XX:MetaspaceSize=128m", "-XX:ReservedCodeCacheSize=128m"));
     options.addAll(installation().archiving(program, terminal.environment()));
     options.addAll(List.of("-Xlog:disable", "-Xlog:all=off"));
+    return withOptions(program, JavaOptions.of(options, terminal.environment()), arguments);
+  }
+
+  /** Starts a program with exactly these options of the JVM. */
+  public Process withOptions(Program program, List<String> options, List<String> arguments) {
     return start(program, builder(program, options, arguments, new TreeMap<>()));
   }
 
@@ -57,9 +63,7 @@ public final class ChildJvm {
       List<String> options,
       List<String> arguments,
       SortedMap<String, String> more) {
-    List<String> command =
-        new ArrayList<>(
-            installation().command(program, JavaOptions.of(options, terminal.environment())));
+    List<String> command = new ArrayList<>(installation().command(program, options));
     command.addAll(arguments);
     terminal.out().flush();
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO();

@@ -1,8 +1,5 @@
 package dev.tasuki.cli;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,17 +19,7 @@ class StartupClassesTest {
           .importPackages("dev.tasuki.cli");
 
   @Test
-  void onlyOneDoorLeadsToTheSandboxAndNoneToTheCloudsOrTemporal() {
-    noClasses()
-        .that()
-        .doNotHaveSimpleName("Demonstration")
-        .should()
-        // The server shares with the sandbox how programs are found and supervised, and no fakes.
-        .dependOnClassesThat(
-            resideInAPackage("dev.tasuki.sandbox..")
-                .and(not(resideInAPackage("dev.tasuki.sandbox.process")))
-                .and(not(simpleName("SearchPath"))))
-        .check(CLI);
+  void noClassUsesTheCloudsOrTemporal() {
     noClasses()
         .should()
         .dependOnClassesThat()

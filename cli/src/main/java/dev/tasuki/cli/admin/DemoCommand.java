@@ -40,6 +40,6 @@ public final class DemoCommand extends TerminalCommand {
       arguments.add("--keep");
     }
     arguments.addAll(cluster.arguments(this));
-    return Demonstration.run(arguments, terminal());
+    return SandboxProcess.run(arguments, terminal());
   }
 }

@@ -53,6 +53,6 @@ public final class ToolsCommand extends TerminalCommand {
     if (into != null) {
       arguments.addAll(List.of("--into", into.toString()));
     }
-    return Demonstration.run(arguments, terminal());
+    return SandboxProcess.run(arguments, terminal());
   }
 }

@@ -80,7 +80,7 @@ public final class UpCommand extends TerminalCommand {
         }
         up.addAll(List.of("--runbooks", folder.toString()));
       }
-      return Demonstration.run(up, terminal());
+      return SandboxProcess.run(up, terminal());
     }
     if (aws != null) {
       throw wrongUsage("cli.up.aws");
@@ -125,7 +125,7 @@ public final class UpCommand extends TerminalCommand {
 
     @Override
     public ExitCode execute() {
-      return Demonstration.run(List.of("up", "--scenario", name), terminal());
+      return SandboxProcess.run(List.of("up", "--scenario", name), terminal());
     }
   }
 }

@@ -4,8 +4,8 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.TerminalCommand;
-import dev.tasuki.cli.admin.Demonstration;
 import dev.tasuki.configuration.installation.RenderTool;
+import dev.tasuki.configuration.installation.UserFolder;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.SearchPath;
@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +65,7 @@ public record TemporalProgram(Path path, String server) {
         Stream.of(
                 Stream.of(shipped, cached).filter(Files::isExecutable),
                 SearchPath.all(path, "temporal").stream(),
-                Demonstration.installedTemporal(home, command.terminal()).stream())
+                ofDemo(environment).stream())
             .flatMap(programs -> programs)
             .toList();
     if (found.isEmpty()) {
@@ -74,6 +75,23 @@ public record TemporalProgram(Path path, String server) {
       command.terminal().complain(command.text("cli.server.installed-temporal"));
     }
     return found;
+  }
+
+  /** The copies in the Python environments that the demo has installed, the newest first. */
+  static List<Path> ofDemo(Map<String, String> environment) throws IOException {
+    Path cache = UserFolder.CACHE.in(environment).resolve("tools");
+    if (!Files.isDirectory(cache)) {
+      return List.of();
+    }
+    try (Stream<Path> tools = Files.list(cache)) {
+      return tools
+          .filter(tool -> tool.getFileName().toString().startsWith("python-"))
+          .filter(tool -> Files.exists(tool.resolve("complete")))
+          .map(tool -> tool.resolve("bin/temporal"))
+          .filter(Files::isExecutable)
+          .sorted(Comparator.comparing((Path copy) -> copy.toFile().lastModified()).reversed())
+          .toList();
+    }
   }
 
   /**

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,19 @@ final class TemporalProgramTest {
 
     Files.delete(database);
     assertThat(TemporalProgram.choose(List.of(newer, patched), database).path()).isEqualTo(newer);
+  }
+
+  @Test
+  void theCopyOfTheDemoIsFoundOnceItIsInstalledInFull() throws IOException {
+    Map<String, String> environment = Map.of("XDG_CACHE_HOME", folder.toString());
+    assertThat(TemporalProgram.ofDemo(environment)).isEmpty();
+
+    Path bin = Files.createDirectories(folder.resolve("tasuki/tools/python-0123456789ab/bin"));
+    Path copy = Files.move(program("1.31.0"), bin.resolve("temporal"));
+    assertThat(TemporalProgram.ofDemo(environment)).isEmpty();
+
+    Files.createFile(bin.resolveSibling("complete"));
+    assertThat(TemporalProgram.ofDemo(environment)).containsExactly(copy);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.tasuki.sandbox.demo;
 
 import dev.tasuki.configuration.installation.Installation;
+import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.configuration.installation.RenderTool;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.terminal.LiveArea;
@@ -58,8 +59,14 @@ public final class DemoApplication {
     this.home = home;
   }
 
-  /** Runs it and ends this JVM. */
+  /** Runs it and ends this JVM, also if the command line that has started it is killed. */
   public static void main(String[] arguments) {
+    InternalErrors.exitOnUncaught(System.err);
+    ProcessHandle.current()
+        .parent()
+        .ifPresent(parent -> {
+          var _ = parent.onExit().thenRun(() -> System.exit(1));
+        });
     System.exit(run(List.of(arguments), System.getenv(), System.out));
   }
 

@@ -15,7 +15,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
@@ -78,12 +77,6 @@ final class CacheFolder {
     } finally {
       IN_THIS_JVM.unlock();
     }
-  }
-
-  /** The same folder, if somebody has filled it. */
-  Optional<Path> filled(String tool, List<Path> pins) {
-    return Optional.of(folder.resolve(tool + "-" + version(pins)))
-        .filter(ready -> Files.exists(marker(ready)));
   }
 
   private FileLock lock(FileChannel channel) throws IOException {

@@ -5,7 +5,6 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.SearchPath;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -85,15 +84,6 @@ public final class ToolsCache {
     Path temporal = onPath.orElse(bin.resolve("temporal"));
     boolean postgresql = environment.getOrDefault(SERVER, "").equals("postgresql");
     return new Tools(postgresql ? onPostgresql(temporal) : temporal, bin.resolve("python"));
-  }
-
-  /** Temporal's command line, if {@link #fetch} has installed it. This fetches nothing. */
-  public Optional<Path> installedTemporal() {
-    return Files.exists(requirements)
-        ? cache
-            .filled("python", List.of(requirements))
-            .map(folder -> folder.resolve("bin/temporal"))
-        : Optional.empty();
   }
 
   /** The same command, whose development server is the released one on PostgreSQL. */

@@ -2,7 +2,6 @@ package dev.tasuki.e2e;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_USE_JAVA_UTIL_LOGGING;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -425,9 +424,8 @@ final class ArchitectureTest {
   }
 
   @Test
-  void onlyTheCommandsOfTheDemoUseTheFakes() {
-    assertUseNone(
-        not(in("sandbox", "bench", "harness").or(simpleName("Demonstration"))), in("sandbox"));
+  void noProductionModuleUsesTheFakes() {
+    assertUseNone(not(in("sandbox", "bench", "harness")), in("sandbox"));
   }
 
   @Test

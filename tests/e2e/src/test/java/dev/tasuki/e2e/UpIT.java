@@ -95,7 +95,7 @@ final class UpIT {
           .isTrue();
       trySettings(settings, runbooks);
 
-      up.children()
+      up.descendants()
           .filter(part -> part.info().commandLine().orElse("").contains("start-dev"))
           .findFirst()
           .orElseThrow()

@@ -21,7 +21,16 @@ public final class CommandName {
 
   /** The text with commands that can be typed here. */
   public static String in(String text) {
-    return in(text, System.getProperty("tasuki.command", WRITTEN.strip()));
+    return in(text, called());
+  }
+
+  /** The option that gives a child JVM the same name. */
+  public static String asOption() {
+    return "-Dtasuki.command=" + called();
+  }
+
+  private static String called() {
+    return System.getProperty("tasuki.command", WRITTEN.strip());
   }
 
   static String in(String text, String called) {

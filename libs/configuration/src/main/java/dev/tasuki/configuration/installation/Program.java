@@ -25,7 +25,9 @@ public enum Program {
   /** Says what a starter would do to the schedules in Temporal. */
   SCHEDULE_PLAN("starter", "dev.tasuki.starter.schedule.SchedulePlanApplication"),
   /** Runs the tests of runbooks. */
-  RUNBOOK_TESTS("test-runner", "dev.tasuki.testrunner.RunbookTestApplication");
+  RUNBOOK_TESTS("test-runner", "dev.tasuki.testrunner.RunbookTestApplication"),
+  /** Runs the demo or a sandbox with fake targets, or fetches the programs that they need. */
+  SANDBOX("sandbox", "dev.tasuki.sandbox.demo.DemoApplication");
 
   private final String module;
   private final String mainClass;
