@@ -1,6 +1,6 @@
 package dev.tasuki.cli.importer;
 
-import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import dev.tasuki.runbook.draft.NotUnderstoodException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;

@@ -1,11 +1,6 @@
 package dev.tasuki.cli.importer;
 
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.cli.importer.draft.CheckerObjections;
-import dev.tasuki.cli.importer.draft.Draft;
-import dev.tasuki.cli.importer.draft.DraftBody;
-import dev.tasuki.cli.importer.draft.NotUnderstoodException;
-import dev.tasuki.cli.importer.draft.WrittenDraft;
 import dev.tasuki.cli.importer.markdown.Outline;
 import dev.tasuki.cli.importer.markdown.Part;
 import dev.tasuki.cli.importer.markdown.SectionRoles;
@@ -13,6 +8,11 @@ import dev.tasuki.cli.importer.markdown.SectionSteps;
 import dev.tasuki.cli.importer.rundeck.RundeckJobs;
 import dev.tasuki.cli.importer.ssm.SsmDocument;
 import dev.tasuki.runbook.check.FilesChecker;
+import dev.tasuki.runbook.draft.CheckerObjections;
+import dev.tasuki.runbook.draft.Draft;
+import dev.tasuki.runbook.draft.DraftBody;
+import dev.tasuki.runbook.draft.NotUnderstoodException;
+import dev.tasuki.runbook.draft.WrittenDraft;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Severity;
 import dev.tasuki.values.yaml.SourceText;

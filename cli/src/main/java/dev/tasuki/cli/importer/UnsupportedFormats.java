@@ -1,6 +1,6 @@
 package dev.tasuki.cli.importer;
 
-import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import dev.tasuki.runbook.draft.NotUnderstoodException;
 import java.util.List;
 import java.util.regex.Pattern;
 

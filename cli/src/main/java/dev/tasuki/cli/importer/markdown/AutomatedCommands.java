@@ -1,14 +1,14 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.command.ShellWords;
-import dev.tasuki.cli.importer.command.SingleCommand;
-import dev.tasuki.cli.importer.draft.Draft;
-import dev.tasuki.cli.importer.draft.DraftOrigin;
-import dev.tasuki.cli.importer.draft.DraftScript;
-import dev.tasuki.cli.importer.draft.DraftStep;
-import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.shell.SecretReads;
+import dev.tasuki.cli.importer.shell.ShellCode;
 import dev.tasuki.cli.importer.shell.ShellNames;
+import dev.tasuki.runbook.draft.Draft;
+import dev.tasuki.runbook.draft.DraftOrigin;
+import dev.tasuki.runbook.draft.DraftScript;
+import dev.tasuki.runbook.draft.DraftStep;
+import dev.tasuki.runbook.draft.DraftText;
+import dev.tasuki.runbook.draft.command.SingleCommand;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -68,7 +68,7 @@ final class AutomatedCommands {
       String filled = CommandValues.marked(command, values::value);
       // On lines of their own, each command ends the script if it fails, which "a && b" does not.
       boolean simple = !program && !COMPOUND.matcher(ShellNames.outer(filled)).find();
-      List<String> parts = simple ? ShellWords.pipelines(filled) : List.of(filled);
+      List<String> parts = simple ? ShellCode.pipelines(filled) : List.of(filled);
       for (int i = 0; i < parts.size(); i++) {
         String one = parts.get(i);
         // A check that guards a change, as in "a && b", still ends the script.

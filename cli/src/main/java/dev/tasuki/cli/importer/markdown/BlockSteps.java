@@ -1,17 +1,17 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.command.ShellWords;
-import dev.tasuki.cli.importer.draft.Draft;
-import dev.tasuki.cli.importer.draft.DraftOrigin;
-import dev.tasuki.cli.importer.draft.DraftScript;
-import dev.tasuki.cli.importer.draft.DraftStep;
-import dev.tasuki.cli.importer.draft.DraftText;
-import dev.tasuki.cli.importer.draft.NotUnderstoodException;
 import dev.tasuki.cli.importer.shell.CommandLines;
 import dev.tasuki.cli.importer.shell.DependentStatements;
+import dev.tasuki.cli.importer.shell.ShellCode;
 import dev.tasuki.cli.importer.shell.ShellNames;
 import dev.tasuki.cli.importer.shell.ShellStatement;
 import dev.tasuki.cli.importer.shell.ShellStatement.Kind;
+import dev.tasuki.runbook.draft.Draft;
+import dev.tasuki.runbook.draft.DraftOrigin;
+import dev.tasuki.runbook.draft.DraftScript;
+import dev.tasuki.runbook.draft.DraftStep;
+import dev.tasuki.runbook.draft.DraftText;
+import dev.tasuki.runbook.draft.NotUnderstoodException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -146,7 +146,7 @@ final class BlockSteps {
                 .anyMatch(name ->
                     AutomatedCommands.reads(document, name)
                         > AutomatedCommands.reads(String.join("\n", block), name));
-    return !Checks.onlyReads(next) && (saves || Checks.is(ShellWords.pipelines(last).getLast()));
+    return !Checks.onlyReads(next) && (saves || Checks.is(ShellCode.pipelines(last).getLast()));
   }
 
   private Optional<String> why(ShellStatement statement, String command, boolean mixed) {

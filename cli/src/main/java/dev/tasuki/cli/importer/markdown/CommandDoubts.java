@@ -1,14 +1,13 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.draft.Draft;
-import dev.tasuki.cli.importer.draft.DraftText;
-import dev.tasuki.cli.importer.draft.ShellQuoting;
 import dev.tasuki.cli.importer.shell.CommandLines;
 import dev.tasuki.cli.importer.shell.SecretReads;
 import dev.tasuki.cli.importer.shell.ShellCode;
 import dev.tasuki.cli.importer.shell.ShellNames;
 import dev.tasuki.cli.importer.shell.SimpleCommand;
 import dev.tasuki.cli.importer.shell.TerminalCommands;
+import dev.tasuki.runbook.draft.Draft;
+import dev.tasuki.runbook.draft.DraftText;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -144,7 +143,7 @@ final class CommandDoubts {
   private static Optional<String> placeholder(String command) {
     String rest =
         DraftText.withoutExpressions(CommandValues.marked(command, (_, _) -> DraftText.of("")));
-    String code = new ShellQuoting(rest).code();
+    String code = DraftText.asShell(rest).code();
     Stream<MatchResult> capitals =
         Stream.of(code.split("[|;&\\n]", -1))
             .filter(part -> !TAKES_CAPITALS.matcher(part.strip()).matches())

@@ -1,15 +1,16 @@
 package dev.tasuki.cli.importer.markdown;
 
-import static dev.tasuki.cli.importer.draft.DraftStep.map;
+import static dev.tasuki.runbook.draft.DraftStep.map;
 
-import dev.tasuki.cli.importer.draft.Draft;
-import dev.tasuki.cli.importer.draft.DraftParameters;
-import dev.tasuki.cli.importer.draft.DraftScript;
-import dev.tasuki.cli.importer.draft.DraftStep;
-import dev.tasuki.cli.importer.draft.DraftText;
-import dev.tasuki.cli.importer.draft.ShellQuoting;
+import dev.tasuki.catalogue.shell.Quoting;
+import dev.tasuki.catalogue.shell.ShellText;
 import dev.tasuki.cli.importer.shell.PlaceholderSyntax;
 import dev.tasuki.cli.importer.shell.ShellCode;
+import dev.tasuki.runbook.draft.Draft;
+import dev.tasuki.runbook.draft.DraftParameters;
+import dev.tasuki.runbook.draft.DraftScript;
+import dev.tasuki.runbook.draft.DraftStep;
+import dev.tasuki.runbook.draft.DraftText;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -28,7 +29,7 @@ import java.util.regex.Pattern;
  */
 final class CommandValues {
   private static final Pattern CONSTANT =
-      Pattern.compile("((?:export\\h+)?(\\w+)=)([\"']?)([\\w./:@,+=-]{1,200})\\3(?:\\h+#.*)?");
+      Pattern.compile("((?:export )?(\\w+)=)([\\w./:@,+=-]{1,200})");
 
   /** No name in Kubernetes has capitals. */
   private static final Pattern CAPITAL_NAME =
@@ -60,14 +61,14 @@ final class CommandValues {
    * @param value gives the replacement for a name and its default, which may be empty
    */
   static String marked(String command, BinaryOperator<String> value) {
-    Matcher constant = CONSTANT.matcher(command);
+    ShellText quoting = DraftText.asShell(command);
+    Matcher constant = CONSTANT.matcher(String.join(" ", quoting.words().orElse(List.of())));
     if (constant.matches()) {
-      String given = constant.group(4);
+      String given = constant.group(3);
       boolean example =
           Draft.EXAMPLE.matcher(given).find() || !DraftText.masked(command).equals(command);
       return constant.group(1) + value.apply(constant.group(2), example ? "" : given);
     }
-    ShellQuoting quoting = new ShellQuoting(command);
     String text =
         PlaceholderSyntax.IN_SCRIPT
             .matcher(command)
@@ -78,7 +79,7 @@ final class CommandValues {
                         : found.group()));
     int own =
         text.matches("(?s)(?:\\w+=\\$\\()?kubectl\\h.*")
-            ? text.split("\\||\\s--\\s", 2)[0].length()
+            ? ShellCode.code(text).split("\\||\\s--\\s", 2)[0].length()
             : 0;
     return ShellCode.replaced(
             text.substring(0, own), CAPITAL_NAME, found -> value.apply(found.group(), ""))
@@ -114,16 +115,16 @@ final class CommandValues {
     return key.matches("[A-Z_]+") && namesCredential(key) ? key : name + "-password";
   }
 
-  private static boolean isPlaceholder(String command, ShellQuoting quoting, MatchResult found) {
+  private static boolean isPlaceholder(String command, ShellText quoting, MatchResult found) {
     String name = PlaceholderSyntax.name(found);
-    ShellQuoting.Context context = quoting.at(found.start());
+    Quoting context = quoting.at(found.start());
     boolean markup =
         command.contains("</" + name + ">")
             || name.endsWith("/")
             || PlaceholderSyntax.isOnlyInCode(found);
-    return context != ShellQuoting.Context.COMMENT
+    return context != Quoting.COMMENT
         && !found.group().matches("<<[^>]*>|<<\\w+\\h+>>")
-        && (context == ShellQuoting.Context.CODE || !markup);
+        && (context == Quoting.CODE || !markup);
   }
 
   /** The text that stands for a value. It is asked for, unless the run was started with it. */

@@ -1,10 +1,10 @@
 package dev.tasuki.cli.importer.markdown;
 
-import static dev.tasuki.cli.importer.draft.DraftStep.map;
+import static dev.tasuki.runbook.draft.DraftStep.map;
 
-import dev.tasuki.cli.importer.draft.Draft;
-import dev.tasuki.cli.importer.draft.DraftStep;
-import dev.tasuki.cli.importer.draft.DraftText;
+import dev.tasuki.runbook.draft.Draft;
+import dev.tasuki.runbook.draft.DraftStep;
+import dev.tasuki.runbook.draft.DraftText;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;

@@ -1,6 +1,6 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.command.ShellWords;
+import dev.tasuki.cli.importer.shell.ShellCode;
 import dev.tasuki.cli.importer.shell.ShellNames;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +29,7 @@ final class OwnFolders {
   boolean take(String statement) {
     ShellNames.function(statement).ifPresent(functions::add);
     boolean makes = false;
-    for (String command : ShellWords.pipelines(statement)) {
+    for (String command : ShellCode.pipelines(statement)) {
       Optional<String> folder = folderMadeBy(command);
       folder.ifPresent(made::add);
       makes |= folder.isPresent();
@@ -48,7 +48,7 @@ final class OwnFolders {
 
   /** Whether a statement needs no more of the machine than what earlier scripts have made. */
   boolean worksAnywhere(String statement) {
-    List<String> commands = ShellWords.pipelines(statement);
+    List<String> commands = ShellCode.pipelines(statement);
     Set<String> makes = new HashSet<>();
     commands.forEach(one -> folderMadeBy(one).ifPresent(folder -> makes.add("cd " + folder)));
     return PortableCommands.is(statement, inOwnFolder)

@@ -1,10 +1,10 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.draft.Draft;
-import dev.tasuki.cli.importer.draft.DraftScript;
-import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.shell.CommandLines;
 import dev.tasuki.cli.importer.shell.ShellNames;
+import dev.tasuki.runbook.draft.Draft;
+import dev.tasuki.runbook.draft.DraftScript;
+import dev.tasuki.runbook.draft.DraftText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.draft.NotUnderstoodException;
 import dev.tasuki.cli.importer.markdown.Part.Section;
+import dev.tasuki.runbook.draft.NotUnderstoodException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package dev.tasuki.cli.importer.markdown;
 
-import static dev.tasuki.cli.importer.draft.DraftStep.map;
 import static dev.tasuki.cli.importer.markdown.Passages.text;
+import static dev.tasuki.runbook.draft.DraftStep.map;
 
-import dev.tasuki.cli.importer.draft.Draft;
-import dev.tasuki.cli.importer.draft.DraftBody;
-import dev.tasuki.cli.importer.draft.DraftStep;
-import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.markdown.Part.Section;
 import dev.tasuki.cli.importer.markdown.SectionRoles.Role;
+import dev.tasuki.runbook.draft.Draft;
+import dev.tasuki.runbook.draft.DraftBody;
+import dev.tasuki.runbook.draft.DraftStep;
+import dev.tasuki.runbook.draft.DraftText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.tasuki.cli.importer.rundeck;
 
-import dev.tasuki.cli.importer.command.SingleCommand;
-import dev.tasuki.cli.importer.draft.Draft;
-import dev.tasuki.cli.importer.draft.DraftOrigin;
-import dev.tasuki.cli.importer.draft.DraftScript;
-import dev.tasuki.cli.importer.draft.DraftStep;
-import dev.tasuki.cli.importer.draft.DraftText;
-import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import dev.tasuki.runbook.draft.Draft;
+import dev.tasuki.runbook.draft.DraftOrigin;
+import dev.tasuki.runbook.draft.DraftScript;
+import dev.tasuki.runbook.draft.DraftStep;
+import dev.tasuki.runbook.draft.DraftText;
+import dev.tasuki.runbook.draft.NotUnderstoodException;
+import dev.tasuki.runbook.draft.command.SingleCommand;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

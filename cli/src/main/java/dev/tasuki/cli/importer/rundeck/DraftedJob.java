@@ -1,7 +1,7 @@
 package dev.tasuki.cli.importer.rundeck;
 
-import dev.tasuki.cli.importer.draft.Draft;
-import dev.tasuki.cli.importer.draft.WrittenDraft;
+import dev.tasuki.runbook.draft.Draft;
+import dev.tasuki.runbook.draft.WrittenDraft;
 import java.util.Map;
 
 /**

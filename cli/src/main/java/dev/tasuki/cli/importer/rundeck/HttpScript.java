@@ -1,7 +1,7 @@
 package dev.tasuki.cli.importer.rundeck;
 
-import dev.tasuki.cli.importer.draft.DraftScript;
-import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import dev.tasuki.runbook.draft.DraftScript;
+import dev.tasuki.runbook.draft.NotUnderstoodException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

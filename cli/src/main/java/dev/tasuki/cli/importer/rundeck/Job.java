@@ -1,6 +1,6 @@
 package dev.tasuki.cli.importer.rundeck;
 
-import dev.tasuki.cli.importer.draft.Draft;
+import dev.tasuki.runbook.draft.Draft;
 
 /** One job while it is drafted: what all the classes that read a part of it need. */
 record Job(Draft draft, JobFields fields, JobNotes notes, JobVariables variables) {

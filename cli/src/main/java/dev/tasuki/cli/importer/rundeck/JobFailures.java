@@ -1,7 +1,7 @@
 package dev.tasuki.cli.importer.rundeck;
 
-import dev.tasuki.cli.importer.draft.Draft;
-import dev.tasuki.cli.importer.draft.DraftStep;
+import dev.tasuki.runbook.draft.Draft;
+import dev.tasuki.runbook.draft.DraftStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.tasuki.cli.importer.rundeck;
 
-import dev.tasuki.cli.importer.draft.Draft;
-import dev.tasuki.cli.importer.draft.DraftStep;
-import dev.tasuki.cli.importer.draft.DraftText;
+import dev.tasuki.runbook.draft.Draft;
+import dev.tasuki.runbook.draft.DraftStep;
+import dev.tasuki.runbook.draft.DraftText;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.tasuki.cli.importer.rundeck;
 
-import static dev.tasuki.cli.importer.draft.DraftStep.map;
+import static dev.tasuki.runbook.draft.DraftStep.map;
 
-import dev.tasuki.cli.importer.draft.Draft;
-import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import dev.tasuki.runbook.draft.Draft;
+import dev.tasuki.runbook.draft.NotUnderstoodException;
 import java.time.ZoneId;
 import java.util.Set;
 

@@ -1,8 +1,8 @@
 package dev.tasuki.cli.importer.rundeck;
 
-import dev.tasuki.cli.importer.draft.DraftScript;
-import dev.tasuki.cli.importer.draft.DraftStep;
-import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import dev.tasuki.runbook.draft.DraftScript;
+import dev.tasuki.runbook.draft.DraftStep;
+import dev.tasuki.runbook.draft.NotUnderstoodException;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;

@@ -1,10 +1,10 @@
 package dev.tasuki.cli.importer.rundeck;
 
-import static dev.tasuki.cli.importer.draft.DraftStep.map;
+import static dev.tasuki.runbook.draft.DraftStep.map;
 
-import dev.tasuki.cli.importer.draft.Draft;
-import dev.tasuki.cli.importer.draft.DraftScript;
-import dev.tasuki.cli.importer.draft.DraftText;
+import dev.tasuki.runbook.draft.Draft;
+import dev.tasuki.runbook.draft.DraftScript;
+import dev.tasuki.runbook.draft.DraftText;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

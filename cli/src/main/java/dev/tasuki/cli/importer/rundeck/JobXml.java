@@ -1,6 +1,6 @@
 package dev.tasuki.cli.importer.rundeck;
 
-import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import dev.tasuki.runbook.draft.NotUnderstoodException;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

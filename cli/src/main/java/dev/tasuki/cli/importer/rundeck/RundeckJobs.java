@@ -1,11 +1,11 @@
 package dev.tasuki.cli.importer.rundeck;
 
-import dev.tasuki.cli.importer.draft.Draft;
-import dev.tasuki.cli.importer.draft.DraftBody;
-import dev.tasuki.cli.importer.draft.DraftStep;
-import dev.tasuki.cli.importer.draft.DraftText;
-import dev.tasuki.cli.importer.draft.NotUnderstoodException;
-import dev.tasuki.cli.importer.draft.WrittenDraft;
+import dev.tasuki.runbook.draft.Draft;
+import dev.tasuki.runbook.draft.DraftBody;
+import dev.tasuki.runbook.draft.DraftStep;
+import dev.tasuki.runbook.draft.DraftText;
+import dev.tasuki.runbook.draft.NotUnderstoodException;
+import dev.tasuki.runbook.draft.WrittenDraft;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,8 @@
 package dev.tasuki.cli.importer.rundeck;
 
-import dev.tasuki.cli.importer.draft.DraftText;
-import dev.tasuki.cli.importer.draft.ShellQuoting;
+import dev.tasuki.catalogue.shell.Quoting;
+import dev.tasuki.catalogue.shell.ShellText;
+import dev.tasuki.runbook.draft.DraftText;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -24,12 +25,12 @@ final class ScriptTokens {
 
   /** In a command or in arguments, Rundeck quotes each value and drops an empty argument. */
   static String inCommand(String command, Predicate<String> mayBeEmpty) {
-    ShellQuoting quoting = new ShellQuoting(command);
+    ShellText quoting = DraftText.asShell(command);
     return ContextReference.IN_COMMAND
         .matcher(command)
         .replaceAll(found -> {
           String variable = ContextReference.variable(found.group(1));
-          boolean bare = quoting.at(found.start()) == ShellQuoting.Context.CODE;
+          boolean bare = quoting.at(found.start()) == Quoting.CODE;
           if (bare && found.group(1).startsWith("unquoted")) {
             return "\\${" + variable + "}";
           }
@@ -55,12 +56,12 @@ final class ScriptTokens {
    * @param unquoted is told the variable of each such value
    */
   static String inShell(String script, Consumer<String> unquoted) {
-    ShellQuoting quoting = new ShellQuoting(script);
+    ShellText quoting = DraftText.asShell(script);
     return ContextReference.IN_SCRIPT
         .matcher(script)
         .replaceAll(found -> {
           String variable = ContextReference.variable(found.group(1));
-          if (quoting.at(found.start()) != ShellQuoting.Context.CODE) {
+          if (quoting.at(found.start()) != Quoting.CODE) {
             return DraftText.of(variable);
           }
           unquoted.accept(variable);

@@ -1,6 +1,6 @@
 package dev.tasuki.cli.importer.rundeck;
 
-import dev.tasuki.cli.importer.draft.DraftText;
+import dev.tasuki.runbook.draft.DraftText;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.tasuki.cli.importer.shell;
 
-import dev.tasuki.cli.importer.draft.ShellQuoting;
+import dev.tasuki.runbook.draft.DraftText;
 import dev.tasuki.values.message.ResourceText;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -83,7 +83,7 @@ public final class CommandLines {
   /** Whether the text is too long for a script, or one of its commands has too many words. */
   public static boolean isTooLong(String text) {
     return text.length() > LONGEST_SCRIPT
-        || new ShellQuoting(text)
+        || DraftText.asShell(text)
             .code()
             .lines()
             .anyMatch(line -> line.split("\\h+", -1).length > MOST_WORDS);
@@ -108,6 +108,6 @@ public final class CommandLines {
   }
 
   private static String bare(String text) {
-    return PlaceholderSyntax.hidden(new ShellQuoting(text).code()).strip();
+    return PlaceholderSyntax.hidden(DraftText.asShell(text).code()).strip();
   }
 }

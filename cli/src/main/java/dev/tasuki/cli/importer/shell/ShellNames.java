@@ -1,6 +1,8 @@
 package dev.tasuki.cli.importer.shell;
 
-import dev.tasuki.cli.importer.draft.ShellQuoting;
+import dev.tasuki.catalogue.shell.Quoting;
+import dev.tasuki.catalogue.shell.ShellText;
+import dev.tasuki.runbook.draft.DraftText;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -34,25 +36,25 @@ public final class ShellNames {
   }
 
   public static Set<String> readBy(String text) {
-    ShellQuoting quoting = new ShellQuoting(text);
+    ShellText quoting = DraftText.asShell(text);
     Set<String> names = new LinkedHashSet<>();
     READ.matcher(text)
         .results()
-        .filter(one -> quoting.expands(one.start()))
+        .filter(one -> quoting.at(one.start()).expands())
         .forEach(one -> names.add(one.group(1)));
     WORD.matcher(text)
         .results()
-        .filter(one -> quoting.at(one.start()) == ShellQuoting.Context.ARITHMETIC)
+        .filter(one -> quoting.at(one.start()) == Quoting.ARITHMETIC)
         .forEach(one -> names.add(one.group()));
     return names;
   }
 
   public static boolean readsArguments(String text) {
-    ShellQuoting quoting = new ShellQuoting(text);
+    ShellText quoting = DraftText.asShell(text);
     return Pattern.compile("\\$\\{?[1-9@]")
         .matcher(text)
         .results()
-        .anyMatch(one -> quoting.expands(one.start()));
+        .anyMatch(one -> quoting.at(one.start()).expands());
   }
 
   /** Whether it reads a variable only with a default, as in {@code ${NAME:-x}}. */
@@ -91,7 +93,7 @@ public final class ShellNames {
   }
 
   public static String outer(String text) {
-    return PlaceholderSyntax.hidden(new ShellQuoting(text).outerCode());
+    return PlaceholderSyntax.hidden(DraftText.asShell(text).outerCode());
   }
 
   private static Set<String> names(String code, Pattern statement) {

@@ -1,9 +1,10 @@
 package dev.tasuki.cli.importer.shell;
 
+import dev.tasuki.catalogue.shell.ShellText;
+import dev.tasuki.runbook.draft.DraftText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,9 +34,6 @@ public record ShellStatement(Kind kind, int line, String text) {
       Pattern.compile(
           "^\\h*(?:\\(\\S+\\)\\h)?(?:\\[?[\\w.-]+@[\\w.-]+(?:[:\\h][^$#%]{0,80})?]?[$#%]|[a-z][\\w.:~/-]*\\h?(?<![^~]\\h)[$#]|\\(\\S+[#$]\\))\\h");
   private static final Pattern KNOWN = Pattern.compile("(?s)\\s*(kubectl|aws)\\s.*");
-  private static final Pattern QUOTED_OR_COMMENT =
-      Pattern.compile("(?s)\\\\.|'[^']*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"|(?<!\\S)#[^\\n]*+");
-  private static final Pattern HERE = Pattern.compile("(?<!<)<<-?\\s*['\"]?(\\w+)\\b(?![\\w-]*>>)");
   private static final Pattern BEGINS =
       Pattern.compile(
           "(?m)(?:^|[;&|(]|\\b(?:do|then|else)\\s)\\s*(?:for|while|until|if|case)[\\s(]|(?<![^\\s)])\\{(?=\\s*$|\\s.*;\\s*})");
@@ -45,14 +43,7 @@ public record ShellStatement(Kind kind, int line, String text) {
 
   /** The comment at its end; empty if it has none. */
   public String comment() {
-    return QUOTED_OR_COMMENT
-        .matcher(text)
-        .results()
-        .map(MatchResult::group)
-        .filter(found -> found.startsWith("#"))
-        .map(found -> found.substring(1).strip())
-        .findFirst()
-        .orElse("");
+    return DraftText.asShell(text).comment().orElse("").strip();
   }
 
   public static boolean hasPrompt(String line) {
@@ -149,7 +140,6 @@ public record ShellStatement(Kind kind, int line, String text) {
   private static int command(
       List<String> lines, int first, boolean prompted, List<ShellStatement> found) {
     StringBuilder text = new StringBuilder();
-    StringBuilder code = new StringBuilder();
     Optional<String> here = Optional.empty();
     boolean compound = false;
     boolean open = true;
@@ -160,20 +150,16 @@ public record ShellStatement(Kind kind, int line, String text) {
       line = prompted ? line.replaceFirst("^>(\\s|$)", "") : line;
       boolean closes = here.equals(Optional.of(raw.replaceFirst("^>", "").strip()));
       text.append(at == first ? "" : "\n").append(closes ? line.strip() : line);
-      if (here.isPresent()) {
-        here = here.filter(_ -> !closes);
-      } else {
-        code.append(at == first ? "" : "\n").append(line);
-        here = HERE.matcher(line).results().map(one -> one.group(1)).findFirst();
+      if (here.isPresent() && !closes) {
+        continue;
       }
-      String bare =
-          QUOTED_OR_COMMENT.matcher(ShellCharacters.corrected(code.toString())).replaceAll("_");
-      compound |= here.isPresent() || BEGINS.matcher(bare).find();
-      open = here.isPresent() || isOpen(bare);
+      ShellText read = DraftText.asShell(ShellCharacters.corrected(text.toString()));
+      here = read.openDocument().filter(delimiter -> delimiter.matches("[\\w.-]+"));
+      compound |= here.isPresent() || BEGINS.matcher(read.code()).find();
+      open = here.isPresent() || isOpen(read);
       // Options on a line of their own belong to the command, even if the backslash was forgotten.
       if (!open && at + 1 < lines.size() && lines.get(at + 1).matches("\\s*--?[a-z].*")) {
         text.append(" \\");
-        code.append(" \\");
         open = true;
       }
     }
@@ -186,11 +172,10 @@ public record ShellStatement(Kind kind, int line, String text) {
     return at - 1;
   }
 
-  private static boolean isOpen(String bare) {
-    return bare.contains("'")
-        || bare.contains("\"")
-        || GOES_ON.matcher(bare.stripTrailing()).find()
-        || bare.chars().filter(c -> c == '(').count() > bare.chars().filter(c -> c == ')').count()
-        || BEGINS.matcher(bare).results().count() > ENDS.matcher(bare).results().count();
+  private static boolean isOpen(ShellText read) {
+    String code = read.code();
+    return read.isUnclosed()
+        || GOES_ON.matcher(code.stripTrailing()).find()
+        || BEGINS.matcher(code).results().count() > ENDS.matcher(code).results().count();
   }
 }

@@ -1,14 +1,14 @@
 package dev.tasuki.cli.importer.ssm;
 
-import static dev.tasuki.cli.importer.draft.DraftStep.map;
+import static dev.tasuki.runbook.draft.DraftStep.map;
 
-import dev.tasuki.cli.importer.command.ImportedAwsCall;
-import dev.tasuki.cli.importer.draft.Draft;
-import dev.tasuki.cli.importer.draft.DraftParameters;
-import dev.tasuki.cli.importer.draft.DraftStep;
-import dev.tasuki.cli.importer.draft.DraftStep.Condition;
-import dev.tasuki.cli.importer.draft.DraftText;
-import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import dev.tasuki.runbook.draft.Draft;
+import dev.tasuki.runbook.draft.DraftParameters;
+import dev.tasuki.runbook.draft.DraftStep;
+import dev.tasuki.runbook.draft.DraftStep.Condition;
+import dev.tasuki.runbook.draft.DraftText;
+import dev.tasuki.runbook.draft.NotUnderstoodException;
+import dev.tasuki.runbook.draft.command.ImportedAwsCall;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package dev.tasuki.cli.importer.ssm;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.tasuki.cli.importer.draft.Draft;
-import dev.tasuki.cli.importer.draft.DraftBody;
-import dev.tasuki.cli.importer.draft.DraftStep;
-import dev.tasuki.cli.importer.draft.DraftText;
-import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import dev.tasuki.runbook.draft.Draft;
+import dev.tasuki.runbook.draft.DraftBody;
+import dev.tasuki.runbook.draft.DraftStep;
+import dev.tasuki.runbook.draft.DraftText;
+import dev.tasuki.runbook.draft.NotUnderstoodException;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.problem.Severity;

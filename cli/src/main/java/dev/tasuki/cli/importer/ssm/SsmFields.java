@@ -1,6 +1,6 @@
 package dev.tasuki.cli.importer.ssm;
 
-import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import dev.tasuki.runbook.draft.NotUnderstoodException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.tasuki.cli.importer.ssm;
 
-import static dev.tasuki.cli.importer.draft.DraftStep.map;
+import static dev.tasuki.runbook.draft.DraftStep.map;
 
-import dev.tasuki.cli.importer.draft.Draft;
-import dev.tasuki.cli.importer.draft.DraftText;
-import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import dev.tasuki.runbook.draft.Draft;
+import dev.tasuki.runbook.draft.DraftText;
+import dev.tasuki.runbook.draft.NotUnderstoodException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.tasuki.catalogue.script;
 
-import dev.tasuki.catalogue.script.SimpleCommands.Simple;
+import dev.tasuki.catalogue.shell.ShellCommand;
+import dev.tasuki.catalogue.shell.ShellReader;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -52,8 +53,7 @@ public final class CalledFiles {
   private static final Pattern DOWNLOADED =
       Pattern.compile("(?:\\$\\(|`)(?:curl|wget) .*?(\\S+://[^\\s)`]+).*");
 
-  private static final Pattern SCRIPT_FILE =
-      Pattern.compile(".+\\.(" + SimpleCommands.SCRIPTS + ")");
+  private static final Pattern SCRIPT_FILE = Pattern.compile(".+\\.(" + ShellReader.SCRIPTS + ")");
 
   /** Programs that take the name of a script without running it. */
   private static final Pattern LOOKS_ONLY =
@@ -78,7 +78,7 @@ public final class CalledFiles {
       Pattern.compile(
           "\\b(?:(exec\\(open|run_path|require_relative|require(?=[( ]['\"]\\.))|subprocess\\.\\w+|system|popen|(?:exec|spawn)\\w*)[( ]\\s*\\[?\\s*(f?['\"][^])\\n]*)");
   private static final Pattern FOREIGN_PATH =
-      Pattern.compile("['\"`](\\.\\.?/[^\\s'\"`]{1,200}\\.(?:" + SimpleCommands.SCRIPTS + "))\\b");
+      Pattern.compile("['\"`](\\.\\.?/[^\\s'\"`]{1,200}\\.(?:" + ShellReader.SCRIPTS + "))\\b");
   private static final Pattern STRING = Pattern.compile("(['\"])(.*?)\\1");
 
   private final Set<String> found = new LinkedHashSet<>();
@@ -136,9 +136,9 @@ public final class CalledFiles {
   }
 
   private void script(List<String> interpreter, String text) {
-    call(interpreter, new Simple());
+    call(interpreter, new ShellCommand());
     if (interpreter.stream().anyMatch(word -> name(word).matches(CodeArguments.SHELLS))) {
-      shell(SimpleCommands.of(text));
+      shell(ShellReader.commands(text));
       return;
     }
     includes(text);
@@ -156,21 +156,21 @@ public final class CalledFiles {
               .results()
               .map(it -> it.group(2))
               .collect(Collectors.joining(" "));
-      shell(SimpleCommands.of(call.group(1) == null ? line : "source " + line));
+      shell(ShellReader.commands(call.group(1) == null ? line : "source " + line));
     }
     FOREIGN_PATH.matcher(code).results().forEach(it -> add(it.group(1)));
   }
 
-  private void shell(List<Simple> commands) {
+  private void shell(List<ShellCommand> commands) {
     if (depth == DEEPEST) {
       return;
     }
     String outer = folder;
     depth++;
-    for (Simple command : commands) {
-      command.subshells.forEach(this::shell);
-      call(fromProgram(command.words), command);
-      command.outputs.forEach(file -> written.add(path(file)));
+    for (ShellCommand command : commands) {
+      command.subshells().forEach(this::shell);
+      call(fromProgram(command.words()), command);
+      command.outputs().forEach(file -> written.add(path(file)));
     }
     depth--;
     folder = outer;
@@ -221,7 +221,7 @@ public final class CalledFiles {
         || (previous.equals("exec") && !word.contains("/") && rest.indexOf("--") == 0);
   }
 
-  private void call(List<String> words, Simple command) {
+  private void call(List<String> words, ShellCommand command) {
     if (words.isEmpty()) {
       return;
     }
@@ -234,7 +234,7 @@ public final class CalledFiles {
       add(program);
     }
     Optional<CodeArguments> known = CodeArguments.of(name);
-    known.ifPresent(it -> it.files(arguments, command.inputs).forEach(this::add));
+    known.ifPresent(it -> it.files(arguments, command.inputs()).forEach(this::add));
     String line = (name + " " + String.join(" ", arguments)).strip();
     IMPLIED.stream().filter(it -> line.matches(it.getKey())).forEach(it -> add(it.getValue()));
     if (name.equals("popd") || words.equals(List.of("cd", "-"))) {
@@ -259,21 +259,21 @@ public final class CalledFiles {
           .skip(1)
           .findFirst()
           .ifPresent(this::code);
-      code(command.hereDocument.toString());
+      code(command.hereDocument());
     } else if (name.matches("psql|mysql|mariadb|sqlite3")) {
       arguments.forEach(this::includes);
-      includes(command.hereDocument.toString());
+      includes(command.hereDocument());
     } else if (name.matches("ssh|kubectl|docker")) {
       // The other side's arguments name its own files, but its input comes from here.
-      command.inputs.stream().filter(SimpleCommands::isCode).forEach(this::add);
+      command.inputs().stream().filter(ShellReader::isCode).forEach(this::add);
       arguments.forEach(this::printedFile);
     } else if (known.isPresent()) {
       arguments.stream().filter(it -> it.contains("(")).forEach(this::foreign);
-      foreign(command.hereDocument.toString());
+      foreign(command.hereDocument());
     } else if (!LOOKS_ONLY.matcher(name).matches() || passesOn(name, command)) {
       guess(name, arguments);
     }
-    replaced.note(name, arguments, command.outputs, this::path);
+    replaced.note(name, arguments, command.outputs(), this::path);
   }
 
   private static boolean isInstalled(String program) {
@@ -296,15 +296,15 @@ public final class CalledFiles {
   }
 
   /** Whether it copies its files into another file, or into a substitution. */
-  private boolean passesOn(String program, Simple command) {
-    return program.equals("cat") && (depth > 1 || !command.outputs.isEmpty());
+  private boolean passesOn(String program, ShellCommand command) {
+    return program.equals("cat") && (depth > 1 || !command.outputs().isEmpty());
   }
 
   private void code(String text) {
     printedFile(expanded(text));
     // Nested substitutions would otherwise be read twice at each level.
     if (evaluated.add(text)) {
-      shell(SimpleCommands.of(text));
+      shell(ShellReader.commands(text));
     }
   }
 

@@ -1,8 +1,9 @@
 package dev.tasuki.catalogue.script;
 
-import dev.tasuki.catalogue.script.SimpleCommands.Nested;
-import dev.tasuki.catalogue.script.SimpleCommands.Token;
-import dev.tasuki.catalogue.script.SimpleCommands.Token.Kind;
+import dev.tasuki.catalogue.shell.ShellReader;
+import dev.tasuki.catalogue.shell.ShellToken;
+import dev.tasuki.catalogue.shell.ShellToken.Kind;
+import dev.tasuki.catalogue.shell.ShellToken.Nested;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
@@ -56,7 +57,7 @@ public final class StrictScript {
 
   private final String script;
   private final InsertedChecks checks;
-  private Deque<Token> tokens = new ArrayDeque<>();
+  private Deque<ShellToken> tokens = new ArrayDeque<>();
   private Options options = new Options(false, false, false);
   private boolean inFunction;
   private int depth;
@@ -96,7 +97,7 @@ public final class StrictScript {
   private static Optional<StrictScript> read(String script, boolean probe) {
     StrictScript reader = new StrictScript(script, probe);
     try {
-      reader.whole(SimpleCommands.tokens(script).orElseThrow(StrictScript::unclear));
+      reader.whole(ShellReader.tokens(script).orElseThrow(StrictScript::unclear));
       return Optional.of(reader);
     } catch (RunbookException _) {
       return Optional.empty();
@@ -104,8 +105,8 @@ public final class StrictScript {
   }
 
   /** Reads a script or a subshell, whose exit code is that of its last statement. */
-  private void whole(List<Token> all) {
-    Deque<Token> outer = tokens;
+  private void whole(List<ShellToken> all) {
+    Deque<ShellToken> outer = tokens;
     int outerEnd = end;
     tokens = new ArrayDeque<>(all);
     var _ = block(true);
@@ -225,7 +226,7 @@ public final class StrictScript {
     if (take("function") || namesFunction()) {
       return function(from);
     }
-    List<Token> own = new ArrayList<>();
+    List<ShellToken> own = new ArrayList<>();
     Optional<List<Runnable>> compound = compound(own);
     int head = own.size();
     boolean inTest = false;
@@ -278,7 +279,7 @@ public final class StrictScript {
    *
    * @param head gets the words after {@code for} or {@code case}
    */
-  private Optional<List<Runnable>> compound(List<Token> head) {
+  private Optional<List<Runnable>> compound(List<ShellToken> head) {
     List<Runnable> last = new ArrayList<>();
     if (take("if")) {
       do {
@@ -345,7 +346,7 @@ public final class StrictScript {
     String name = written(advance());
     name += FUNCTION.matcher(next()).matches() ? written(advance()) : "";
     if (name.endsWith("{")) {
-      tokens.addFirst(new Token(Kind.WORD, end - 1, end, List.of()));
+      tokens.addFirst(new ShellToken(Kind.WORD, end - 1, end, List.of()));
     }
     skipLineEnds();
     require(compound(new ArrayList<>()).isPresent());
@@ -358,10 +359,10 @@ public final class StrictScript {
   }
 
   /** Reads the substitutions of a command, and returns those that can be run before it. */
-  private List<Span> substitutions(List<Token> command) {
+  private List<Span> substitutions(List<ShellToken> command) {
     List<Span> found = new ArrayList<>();
     List<String> assigned = new ArrayList<>();
-    for (Token token : command) {
+    for (ShellToken token : command) {
       for (Nested nested : token.nested()) {
         String text = script.substring(nested.from(), nested.to());
         // Inside backquotes, these two escapes mean something else at each level.
@@ -386,7 +387,7 @@ public final class StrictScript {
     return found;
   }
 
-  private boolean isAssignment(Token token) {
+  private boolean isAssignment(ShellToken token) {
     return ASSIGNMENT.matcher(written(token)).matches();
   }
 
@@ -412,7 +413,7 @@ public final class StrictScript {
     return found;
   }
 
-  private Token advance() {
+  private ShellToken advance() {
     require(!tokens.isEmpty());
     end = tokens.getFirst().to();
     return tokens.removeFirst();
@@ -427,7 +428,7 @@ public final class StrictScript {
     return tokens.isEmpty() ? "" : written(tokens.getFirst());
   }
 
-  private String written(Token token) {
+  private String written(ShellToken token) {
     return script.substring(token.from(), token.to());
   }
 
