@@ -12,7 +12,7 @@ import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.protocol.incident.IncidentAccess;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
-import dev.tasuki.starter.slack.dialog.IncidentService;
+import dev.tasuki.starter.incident.IncidentService;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
@@ -122,7 +122,7 @@ public final class RecordingIncidents implements IncidentService, IncidentAccess
   }
 
   @Override
-  public List<IncidentView> list(Person person) {
+  public List<IncidentView> list(Person person, boolean all) {
     return List.of(view());
   }
 

@@ -47,7 +47,7 @@ import java.util.stream.Stream;
  * may not know of is answered like one that is not there.
  */
 @Singleton
-public final class Incidents {
+public final class Incidents implements IncidentService {
   /** Covers several attempts. An incident that has no channel by then may never get one. */
   private static final Duration CHANNEL_WITHIN = Duration.ofMinutes(5);
 
@@ -93,6 +93,7 @@ public final class Incidents {
    * @throws RunbookException {@code NOT_ALLOWED}, {@code USAGE_WRONG}, {@code PARAMETER_INVALID},
    *     {@code INCIDENT_REFUSED}, {@code NO_WORKER}
    */
+  @Override
   public IncidentView open(Person person, IncidentOpening opening, String clickId) {
     boolean restricted = !opening.restrictedTo().isEmpty();
     try {
@@ -122,6 +123,7 @@ public final class Incidents {
    * @throws RunbookException {@code INCIDENT_UNKNOWN}, {@code NOT_ALLOWED}, {@code NO_WORKER}, or
    *     the incident's refusal
    */
+  @Override
   public Answer order(Person person, String id, IncidentCommand command, String clickId) {
     IncidentView view = find(person, id);
     String only = view.opening().restrictedTo();
@@ -192,6 +194,7 @@ public final class Incidents {
    * @param id whole, or its number: the newest of that number
    * @throws RunbookException {@code INCIDENT_UNKNOWN}, {@code NO_WORKER}
    */
+  @Override
   public IncidentView view(Person person, String id) {
     return viewers.shown(person, find(person, id));
   }
@@ -220,6 +223,7 @@ public final class Incidents {
    *
    * @param all also those that were closed within 400 days
    */
+  @Override
   public List<IncidentView> list(Person person, boolean all) {
     return views(person, one -> all || one.phase() != IncidentPhase.CLOSED).stream()
         .filter(view -> all || view.closed().isEmpty())
@@ -248,6 +252,7 @@ public final class Incidents {
    *
    * @throws RunbookException {@code NOT_ALLOWED}, {@code INCIDENT_REFUSED}, {@code NO_WORKER}
    */
+  @Override
   public Optional<String> inChannel(Person person, String channel) {
     if (channel.isEmpty()) {
       return Optional.empty();

@@ -61,9 +61,7 @@ final class SlackBeans {
     return new SlackEntrance(
         configuration
             .slack()
-            .map(_ ->
-                new SlackEndpoint(
-                    settings, service, new StarterIncidentService(incidents), status, standing)));
+            .map(_ -> new SlackEndpoint(settings, service, incidents, status, standing)));
   }
 
   @Singleton

@@ -50,7 +50,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Passes what users do in Slack on to the same services that the API calls. */
+/**
+ * Joins the services that the API calls into the one that Slack's dialogs use, so that their tests
+ * need no Temporal.
+ */
 record StarterRunService(
     Runs runs,
     Decisions decisions,

@@ -15,6 +15,7 @@ import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.incident.IncidentMessages;
 import dev.tasuki.slack.run.FixReference;
 import dev.tasuki.starter.failure.OpenFailures;
+import dev.tasuki.starter.incident.IncidentService;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -148,7 +149,7 @@ record BrokenNow(
   private List<Block> openIncidents(PersonRequest visit) {
     IncidentMessages messages = new IncidentMessages(visit.language(), configuration);
     List<Block> rows = new ArrayList<>();
-    for (IncidentView view : incidents.list(visit.person())) {
+    for (IncidentView view : incidents.list(visit.person(), false)) {
       String headline =
           IncidentText.of(view, clock.instant(), visit.language(), configuration.zone()).headline();
       rows.add(Block.Row.of(SlackText.line(headline, LONGEST), messages.button(view, "show")));

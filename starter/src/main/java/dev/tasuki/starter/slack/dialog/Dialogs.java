@@ -9,6 +9,7 @@ import dev.tasuki.slack.app.SlackApp;
 import dev.tasuki.slack.blockkit.StartOffer;
 import dev.tasuki.slack.incident.IncidentButtons;
 import dev.tasuki.slack.run.RunButtons;
+import dev.tasuki.starter.incident.IncidentService;
 import dev.tasuki.starter.slack.help.SlackHelp;
 import dev.tasuki.starter.standing.StandingService;
 import dev.tasuki.starter.status.StatusService;

@@ -9,6 +9,7 @@ import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.incident.IncidentButtons;
 import dev.tasuki.slack.incident.IncidentMessages;
+import dev.tasuki.starter.incident.IncidentService;
 import dev.tasuki.starter.slack.dialog.IncidentCommands.Form;
 import dev.tasuki.values.problem.NearestName;
 import java.time.InstantSource;
@@ -217,7 +218,7 @@ record IncidentDialog(
 
   private SlackReply list(PersonRequest asked) {
     IncidentMessages messages = messages(asked);
-    List<IncidentView> open = service.list(asked.person());
+    List<IncidentView> open = service.list(asked.person(), false);
     List<Block> blocks =
         new ArrayList<>(
             List.of(

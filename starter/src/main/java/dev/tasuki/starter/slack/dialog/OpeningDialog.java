@@ -9,6 +9,7 @@ import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.incident.IncidentButtons;
 import dev.tasuki.slack.incident.IncidentMessages;
+import dev.tasuki.starter.incident.IncidentService;
 import dev.tasuki.values.message.ShortText;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.tasuki.starter.slack.dialog;
+package dev.tasuki.starter.incident;
 
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentOpening;
@@ -21,8 +21,8 @@ public interface IncidentService {
   /** One incident, by its id or its number. */
   IncidentView view(Person person, String incident);
 
-  /** The open ones, newest first. */
-  List<IncidentView> list(Person person);
+  /** The open ones, or all, newest first. */
+  List<IncidentView> list(Person person, boolean all);
 
   /** The incident whose channel this is. */
   Optional<String> inChannel(Person person, String channel);
