@@ -21,7 +21,6 @@ import dev.tasuki.values.yaml.SourceTexts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -69,7 +68,7 @@ public final class ImportCommand extends TerminalCommand {
       names = "--encoding",
       paramLabel = "NAME",
       description =
-          "The file's encoding, such as windows-1252. UTF-8, UTF-16 and Japanese encodings are detected.")
+          "The file's encoding, such as windows-31j or windows-1252. Default: UTF-8, or what its byte order mark says.")
   Optional<String> encoding = Optional.empty();
 
   @Option(
@@ -207,10 +206,6 @@ public final class ImportCommand extends TerminalCommand {
         throw new NotUnderstoodException("draft.file.large");
       }
       DocumentText document = DocumentText.of(bytes, charset);
-      if (charset.isEmpty() && !document.charset().equals(StandardCharsets.UTF_8)) {
-        terminal().print(text("cli.import.encoding", file, document.charset().name()) + "\n");
-      }
-
       return new Importer(
               document, name, group, runner.orElse(Draft.LOCAL_RUNNER), terminal().language())
           .drafts(id, this::roles);

@@ -1,14 +1,17 @@
 package dev.tasuki.cli.importer;
 
 import dev.tasuki.runbook.draft.NotUnderstoodException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
 /**
  * The text of a file that is imported.
@@ -16,7 +19,10 @@ import java.util.regex.Pattern;
  * @param text with {@code \n} at the ends of lines, spaces for the no-break spaces of wikis, and
  *     without characters that cannot be seen
  */
-public record DocumentText(String text, Charset charset) {
+public record DocumentText(String text) {
+  /** UTF-16 and ISO-2022-JP can pass for valid UTF-8, which then has these in it. */
+  private static final Pattern MISREAD = Pattern.compile("\\x00|\\e\\$B");
+
   private static final Pattern KANA = Pattern.compile("[\\p{IsHiragana}ァ-ヶ]");
   private static final Pattern TERMINAL_COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
   private static final Pattern UNSEEN =
@@ -24,47 +30,35 @@ public record DocumentText(String text, Charset charset) {
           "[\\p{Cc}\\u200B-\\u200F\\u202A-\\u202E\\u2060-\\u2069\\u00AD\\uFEFF\\uFFFE\\uFFFF\\uE000\\uE001&&[^\\n\\t]]");
 
   /**
-   * Reads UTF-8, UTF-16 with its mark, and Japanese in Shift_JIS, EUC-JP or ISO-2022-JP.
+   * Reads a file in the named encoding, or else in UTF-8 or as its byte order mark says.
    *
-   * @param named the encoding, if a person has said it
-   * @throws NotUnderstoodException if it is none of these
+   * @throws NotUnderstoodException if it is in another encoding
    */
   public static DocumentText of(byte[] bytes, Optional<Charset> named) {
-    boolean marked = bytes.length >= 2 && (bytes[0] & bytes[1] & 0xFE) == 0xFE;
-    Charset first = named.orElse(marked ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-    Optional<DocumentText> plain =
-        decode(bytes, first).filter(one -> named.isPresent() || !one.text().contains("\033$B"));
-    return plain
-        .or(() -> named.isPresent() ? Optional.empty() : japanese(bytes))
-        .filter(one -> one.text().indexOf(0) < 0)
-        .map(DocumentText::cleaned)
-        .orElseThrow(() -> new NotUnderstoodException("draft.file.encoding", first.name()));
-  }
-
-  /** Much is valid in these encodings by chance; only Japanese has kana. */
-  private static Optional<DocumentText> japanese(byte[] bytes) {
-    return List.of("ISO-2022-JP", "EUC-JP", "windows-31j").stream()
-        .flatMap(name -> decode(bytes, Charset.forName(name)).stream())
-        .filter(DocumentText::isJapanese)
-        .findFirst();
-  }
-
-  private static Optional<DocumentText> decode(byte[] bytes, Charset charset) {
-    try {
-      return Optional.of(
-          new DocumentText(
-              charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString(), charset));
-    } catch (CharacterCodingException _) {
-      return Optional.empty();
+    InputStream in = new ByteArrayInputStream(bytes);
+    try (Reader reader =
+        named.isPresent()
+            ? new InputStreamReader(in, named.get().newDecoder())
+            : new YamlUnicodeReader(in)) {
+      String text = reader.readAllAsString();
+      if (MISREAD.matcher(text).find()) {
+        throw notIn(named);
+      }
+      return new DocumentText(cleaned(text));
+    } catch (IOException _) {
+      throw notIn(named);
     }
   }
 
-  private DocumentText cleaned() {
+  private static NotUnderstoodException notIn(Optional<Charset> named) {
+    return new NotUnderstoodException(
+        "draft.file.encoding", named.orElse(StandardCharsets.UTF_8).name());
+  }
+
+  private static String cleaned(String text) {
     String lines = TERMINAL_COLOUR.matcher(text.replaceAll("\\r*\\n|\\R", "\n")).replaceAll("");
-    return new DocumentText(
-        Normalizer.normalize(
-            UNSEEN.matcher(lines.replace('\u00A0', ' ')).replaceAll(""), Normalizer.Form.NFC),
-        charset);
+    return Normalizer.normalize(
+        UNSEEN.matcher(lines.replace('\u00A0', ' ')).replaceAll(""), Normalizer.Form.NFC);
   }
 
   boolean isJapanese() {

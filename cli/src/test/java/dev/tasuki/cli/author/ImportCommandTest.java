@@ -68,7 +68,14 @@ class ImportCommandTest {
     String text = (marked ? "\uFEFF" : "") + Files.readString(SAMPLES.resolve("database.md"));
     Path file = folder.resolve("database.md");
     Files.writeString(file, text.replace("\n", "\r\n"), Charset.forName(encoding));
-    assertThat(run(file).code).isZero();
+    CommandRun unnamed = run(file);
+    if (marked) {
+      assertThat(unnamed.code).isZero();
+    } else {
+      assertThat(unnamed.code).isEqualTo(1);
+      assertThat(unnamed.err).contains("not valid UTF-8", "--encoding");
+      assertThat(run(file, "--encoding", encoding).code).isZero();
+    }
     assertThat(draft()).isEqualTo(Files.readString(expected("database.md")));
   }
 
