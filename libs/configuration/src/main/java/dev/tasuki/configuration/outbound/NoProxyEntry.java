@@ -1,7 +1,6 @@
 package dev.tasuki.configuration.outbound;
 
-import java.math.BigInteger;
-import java.net.InetAddress;
+import dev.tasuki.values.type.AddressRange;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,19 +29,12 @@ public sealed interface NoProxyEntry {
     }
   }
 
-  /** The addresses that begin with the same bits. */
-  record Network(InetAddress first, int bits, int onlyPort) implements NoProxyEntry {
+  /** A range of addresses, or one address. */
+  record Network(AddressRange range, int onlyPort) implements NoProxyEntry {
     @Override
     public boolean matches(String host, int port) {
       return (onlyPort == ANY_PORT || onlyPort == port)
-          && Hosts.literal(host)
-              .filter(at -> at.getAddress().length == first.getAddress().length)
-              .filter(at -> prefix(at).equals(prefix(first)))
-              .isPresent();
-    }
-
-    private BigInteger prefix(InetAddress address) {
-      return new BigInteger(1, address.getAddress()).shiftRight(width(address) - bits);
+          && Hosts.literal(host).filter(range::holds).isPresent();
     }
   }
 
@@ -56,21 +48,18 @@ public sealed interface NoProxyEntry {
     if (range.matches()) {
       int bits = Integer.parseInt(range.group(2));
       return Hosts.literal(range.group(1))
-          .filter(first -> bits <= width(first))
-          .map(first -> new Network(first, bits, ANY_PORT));
+          .filter(first -> bits <= AddressRange.width(first))
+          .map(first -> new Network(new AddressRange(first, bits), ANY_PORT));
     }
     Matcher withPort = Pattern.compile("([^:]+|\\[.+]):(\\d{1,5})").matcher(text);
     String host = Hosts.plain(withPort.matches() ? withPort.group(1) : text);
     int port = withPort.matches() ? Integer.parseInt(withPort.group(2)) : ANY_PORT;
     return Hosts.literal(host)
-        .<NoProxyEntry>map(address -> new Network(address, width(address), port))
+        .<NoProxyEntry>map(
+            address -> new Network(new AddressRange(address, AddressRange.width(address)), port))
         .or(() ->
             Optional.of(host.replaceFirst("^\\*?\\.", ""))
                 .filter(name -> name.matches("[-\\w]+(\\.[-\\w]+)*"))
                 .map(name -> new Domain(name, port)));
-  }
-
-  private static int width(InetAddress address) {
-    return address.getAddress().length * Byte.SIZE;
   }
 }

@@ -1,9 +1,9 @@
 package dev.tasuki.configuration.systems;
 
 import dev.tasuki.configuration.binding.SortedMaps;
+import dev.tasuki.values.type.AddressRange;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -68,19 +68,12 @@ public record ProbeSettings(
     }
 
     private static boolean fits(String pattern, String host) {
-      int slash = pattern.indexOf('/');
-      if (slash < 0) {
+      if (!pattern.contains("/")) {
         return pattern.startsWith("*.")
             ? host.endsWith(pattern.substring(1))
             : host.equals(pattern);
       }
-      return host.matches(IPV4)
-          && Integer.numberOfLeadingZeros(bits(host) ^ bits(pattern.substring(0, slash)))
-              >= Integer.parseInt(pattern.substring(slash + 1));
-    }
-
-    private static int bits(String address) {
-      return ByteBuffer.wrap(InetAddress.ofLiteral(address).getAddress()).getInt();
+      return host.matches(IPV4) && AddressRange.of(pattern).holds(InetAddress.ofLiteral(host));
     }
   }
 }

@@ -65,9 +65,11 @@ public final class TerminalText {
     boolean wide =
         Character.isIdeographic(point)
             || (point >= 0x1100 && point <= 0x115F)
-            || (point >= 0x3000 && point <= 0x30FF)
+            || (point >= 0x3000 && point <= 0x33FF)
             || (point >= 0xAC00 && point <= 0xD7A3)
             || (point >= 0xFF01 && point <= 0xFF60)
+            || (point >= 0xFFE0 && point <= 0xFFE6)
+            || (Character.isBmpCodePoint(point) && Character.isEmojiPresentation(point))
             || (point >= 0x1F300 && point <= 0x1FAFF);
     return wide ? 2 : 1;
   }

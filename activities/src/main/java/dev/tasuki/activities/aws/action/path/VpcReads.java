@@ -4,6 +4,7 @@ import com.google.common.net.InetAddresses;
 import dev.tasuki.activities.aws.action.AwsStep;
 import dev.tasuki.activities.aws.call.AwsAnswer;
 import dev.tasuki.activities.aws.call.AwsCall;
+import dev.tasuki.values.type.AddressRange;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -16,19 +17,14 @@ record VpcReads(AwsStep step, String region) {
     if (!cidr.contains(".")) {
       return IntStream.empty();
     }
-    String[] parts = cidr.split("/", -1);
-    int length = Integer.parseInt(parts[1]);
-    return Integer.numberOfLeadingZeros(bits(parts[0]) ^ bits(address)) >= length
-        ? IntStream.of(length)
+    AddressRange range = AddressRange.of(cidr);
+    return range.holds(InetAddresses.forString(address))
+        ? IntStream.of(range.bits())
         : IntStream.empty();
   }
 
   static boolean holds(List<String> cidrs, String address) {
     return cidrs.stream().flatMapToInt(cidr -> match(cidr, address)).findAny().isPresent();
-  }
-
-  private static int bits(String address) {
-    return InetAddresses.coerceToInteger(InetAddresses.forString(address));
   }
 
   List<AwsAnswer> interfaces(String filter, String value) {
