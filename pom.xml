@@ -339,6 +339,16 @@
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
       </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>1.28.0</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>2.22.0</version>
+      </dependency>
       <!-- JGit and the AWS SDK ask for different versions, and the archive has each jar once. -->
       <dependency>
         <groupId>commons-codec</groupId>

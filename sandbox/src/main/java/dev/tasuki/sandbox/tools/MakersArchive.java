@@ -1,15 +1,11 @@
 package dev.tasuki.sandbox.tools;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import com.google.common.hash.Hashing;
-import com.google.common.io.ByteStreams;
 import dev.tasuki.configuration.installation.RenderTool;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.values.message.Text;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -24,6 +20,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
  * The archive in which its makers publish a program. It is unpacked here, because an image may have
@@ -71,7 +69,6 @@ record MakersArchive(URI url, String sha256, String member) {
               "temporal-1.7.0-darwin-arm64",
               "88a59ea7b1a51309a873e2a914360865123d5b36528d55f8d7c34c6d79007fda"));
 
-  private static final int BLOCK = 512;
   private static final int REDIRECTS = 5;
 
   /** For a system and a processor as Java names them; empty if none is pinned. */
@@ -101,16 +98,13 @@ record MakersArchive(URI url, String sha256, String member) {
     if (!Hashing.sha256().hashBytes(archive).toString().equals(sha256)) {
       throw RenderToolFetch.failed(Text.of("tools.render.differs", url, sha256));
     }
-    try (InputStream tar = new GZIPInputStream(new ByteArrayInputStream(archive))) {
-      for (byte[] header = tar.readNBytes(BLOCK);
-          header.length == BLOCK && header[0] != 0;
-          header = tar.readNBytes(BLOCK)) {
-        int size = Integer.parseInt(field(header, 124, 12), 8);
-        if (field(header, 0, 100).equals(member)) {
-          Files.copy(ByteStreams.limit(tar, size), program, StandardCopyOption.REPLACE_EXISTING);
+    try (TarArchiveInputStream tar =
+        new TarArchiveInputStream(new GZIPInputStream(new ByteArrayInputStream(archive)))) {
+      for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+        if (entry.getName().equals(member)) {
+          Files.copy(tar, program, StandardCopyOption.REPLACE_EXISTING);
           return;
         }
-        tar.skipNBytes((long) Math.ceilDiv(size, BLOCK) * BLOCK);
       }
     }
     throw new IOException("the archive has no " + member);
@@ -137,9 +131,5 @@ record MakersArchive(URI url, String sha256, String member) {
       }
       next = next.resolve(location.get());
     }
-  }
-
-  private static String field(byte[] header, int start, int length) {
-    return new String(header, start, length, US_ASCII).replaceFirst("(?s)\\x00.*", "").strip();
   }
 }

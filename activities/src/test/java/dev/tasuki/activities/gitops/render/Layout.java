@@ -11,10 +11,11 @@ import dev.tasuki.values.message.Text;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.eclipse.jgit.dircache.DirCache;
 import org.eclipse.jgit.dircache.DirCacheBuilder;
 import org.eclipse.jgit.dircache.DirCacheEntry;
@@ -80,24 +81,19 @@ record Layout(JsonNode table) implements Repositories, ClusterFacts, ChartArchiv
       throw new NotRendered(Text.literal(name + " " + version + " is not in " + repositoryUrl));
     }
     ByteArrayOutputStream archive = new ByteArrayOutputStream();
-    try (GZIPOutputStream tar = new GZIPOutputStream(archive)) {
+    try (TarArchiveOutputStream tar = new TarArchiveOutputStream(new GZIPOutputStream(archive))) {
       for (Map.Entry<String, JsonNode> file : files.properties()) {
         byte[] content = file.getValue().asText().getBytes(UTF_8);
-        tar.write(header(name + "/" + file.getKey(), content.length));
-        tar.write(Arrays.copyOf(content, (content.length + 511) / 512 * 512));
+        TarArchiveEntry entry = new TarArchiveEntry(name + "/" + file.getKey());
+        entry.setSize(content.length);
+        tar.putArchiveEntry(entry);
+        tar.write(content);
+        tar.closeArchiveEntry();
       }
-      tar.write(new byte[1024]);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return archive.toByteArray();
-  }
-
-  private static byte[] header(String path, int size) {
-    String before = path + "\0".repeat(100 - path.length()) + "0000644\0" + "0000000\0".repeat(2);
-    before += "%011o\0%011o\0".formatted(size, 0);
-    int checksum = (before + " ".repeat(8) + "0").chars().sum();
-    return Arrays.copyOf((before + "%06o\0 0".formatted(checksum)).getBytes(UTF_8), 512);
   }
 
   private static SourceTree tree(JsonNode files) {

@@ -1,6 +1,5 @@
 package dev.tasuki.activities.gitops.render.files;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,6 +11,7 @@ import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlSettings;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
@@ -63,9 +65,16 @@ public final class KubernetesYaml {
 
   /** The text of a file in UTF-8, or in the encoding that its byte order mark names. */
   public static String decoded(byte[] bytes) {
-    boolean wide = bytes.length > 1 && (bytes[0] ^ bytes[1]) == 1 && (bytes[0] | 1) == -1;
-    String text = new String(bytes, wide ? UTF_16 : UTF_8);
-    return text.startsWith("\ufeff") ? text.substring(1) : text;
+    try (BOMInputStream in =
+        BOMInputStream.builder()
+            .setByteArray(bytes)
+            .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16BE, ByteOrderMark.UTF_16LE)
+            .get()) {
+      String charset = in.hasBOM() ? in.getBOMCharsetName() : UTF_8.name();
+      return new String(in.readAllBytes(), charset);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** The first document, or a missing node. */
