@@ -129,7 +129,6 @@ final class Bundles {
           "dialog",
           "draft",
           "evidence-page",
-          "gap",
           "incidents",
           "local",
           "log",
