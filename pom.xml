@@ -809,7 +809,7 @@
         <tasuki.browser>true</tasuki.browser>
       </properties>
     </profile>
-    <!-- The tests that kill, on the released Temporal server with PostgreSQL (tools/temporal). -->
+    <!-- The tests that kill, on the released Temporal server with PostgreSQL (tools/programs/temporal). -->
     <profile>
       <id>postgresql</id>
       <properties>

@@ -1,14 +1,14 @@
-# The Go modules under tools pin the programs that tests run against, and are upgraded by hand.
+# The Go modules under tools/programs pin the programs that tests run against, and are upgraded by hand.
 version: 2
 updates:
   - package-ecosystem: maven
-    directories: [/, /tools/lint, /examples/plugin]
+    directories: [/, /tools/programs/lint, /examples/plugin]
     schedule: { interval: weekly }
     groups:
       aws: { patterns: ["software.amazon.awssdk:*"] }   # the models must then be generated again
       others: { update-types: [minor, patch] }
   - package-ecosystem: pip
-    directories: [/tools, /tools/mcp, /tools/aws-models, /tools/site, /tools/recording, /tests/bench/diagnose, /tests/bench/peers]
+    directories: [/tools/programs/moto, /tools/programs/mcp, /tools/aws-models, /tools/site, /tools/recording, /tests/bench/diagnose, /tests/bench/peers]
     schedule: { interval: monthly }
   - package-ecosystem: github-actions
     directories: [/, /.github/actions/tools]

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # What the scripts of this folder share. Inside the cluster, three folders have fixed places:
 #   /mnt/scripts   this folder
-#   /mnt/programs  what "fetch" has made
+#   /mnt/programs  what tools/programs/nodes/fetch has made
 #   /mnt/state     logs, certificates and the registry: the only folder of the machine that the cluster writes to
 
 # The address of the control plane. Node number N has 10.200.0.(10 + N), and its pods have 10.244.N.0/24.

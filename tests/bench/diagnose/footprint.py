@@ -1,7 +1,7 @@
 """footprint.py TASUKI...: measures how `tasuki server` starts and idles, and how `tasuki run` starts, on Linux.
 
 Each command gets a column, a new installation and an empty cache of classes. Temporal must have been fetched.
-The programs of tools/kubernetes, `prometheus-alertmanager`, `openssl` and `pgrep` must be on the PATH.
+The programs of tools/programs/kubernetes, `prometheus-alertmanager`, `openssl` and `pgrep` must be on the PATH.
 """
 
 import json

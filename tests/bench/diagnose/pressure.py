@@ -1,7 +1,7 @@
 """pressure.py TASUKI [BUSY...]: times an outage and a crash of `tasuki server` beside busy processes, on Linux.
 
 Each number of busy processes gets a column and a new installation. The default is 0 and 8.
-The programs of tools/kubernetes, `prometheus-alertmanager`, `openssl` and `pgrep` must be on the PATH.
+The programs of tools/programs/kubernetes, `prometheus-alertmanager`, `openssl` and `pgrep` must be on the PATH.
 """
 
 import base64

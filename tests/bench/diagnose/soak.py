@@ -1,7 +1,7 @@
 """soak.py TASUKI FOLDER [MINUTES [SECONDS]]: gives `tasuki server` an alert a minute for two hours, on Linux.
 
 FOLDER must not exist yet, and keeps `server.log`. For a quick try, SECONDS shortens each minute.
-The programs of tools/kubernetes, `prometheus-alertmanager`, `openssl` and `pgrep` must be on the PATH.
+The programs of tools/programs/kubernetes, `prometheus-alertmanager`, `openssl` and `pgrep` must be on the PATH.
 """
 
 import re

@@ -13,7 +13,7 @@ from processes import TICKS, Service, family, free_port, process_status
 from tasuki_server import Json
 from tools_cache import made_by_script
 
-OPENSSH = Path(__file__).resolve().parents[3] / "tools" / "openssh"
+OPENSSH = Path(__file__).resolve().parents[3] / "tools" / "programs" / "openssh"
 USER = "deploy"
 
 # OpenSSH listens on at most 16 addresses, one of which is 127.0.0.1.

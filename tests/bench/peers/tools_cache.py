@@ -26,5 +26,5 @@ def cached(name: str, pins: Sequence[Path], fill: Callable[[Path], object]) -> P
 
 
 def made_by_script(name: str, script: str, *pinned: str) -> Path:
-    files = [TOOLS / name / file for file in (script, *pinned)]
+    files = [TOOLS / "programs" / name / file for file in (script, *pinned)]
     return cached(name, files, lambda folder: subprocess.run([files[0], folder], check=True, stdout=sys.stderr))

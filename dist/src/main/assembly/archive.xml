@@ -115,8 +115,8 @@
         <include>sandbox/src/main/resources/dev/tasuki/sandbox/aws/scenarios/**</include>
         <include>sandbox/src/main/resources/dev/tasuki/sandbox/scenarios/**</include>
         <!-- What "tasuki demo" fetches its programs with. -->
-        <include>tools/requirements.txt</include>
-        <include>tools/kubernetes/*/go.*</include>
+        <include>tools/programs/moto/requirements.txt</include>
+        <include>tools/programs/kubernetes/*/go.*</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
@@ -137,11 +137,12 @@
       <directory>../tools</directory>
       <outputDirectory>tools</outputDirectory>
       <includes>
-        <include>conda-forge</include>
-        <include>kubernetes/build</include>
         <include>nodes/*</include>
-        <include>postgresql/fetch</include>
-        <include>temporal/fetch</include>
+        <include>programs/conda-forge</include>
+        <include>programs/kubernetes/build</include>
+        <include>programs/nodes/fetch</include>
+        <include>programs/postgresql/fetch</include>
+        <include>programs/temporal/fetch</include>
       </includes>
       <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>

@@ -45,7 +45,7 @@ public record TemporalProgram(Path path, String server) {
     Path shipped = home.resolve("lib/temporal");
     Path cached = RenderTool.TEMPORAL.inCache(environment);
     Path folder = cached.resolveSibling("");
-    Path fetch = home.resolve("tools/temporal/fetch");
+    Path fetch = home.resolve("tools/programs/temporal/fetch");
     boolean fetchFailed = false;
     // conda-forge has it for no other platform.
     if ("Linux amd64".equals(System.getProperty("os.name") + " " + System.getProperty("os.arch"))

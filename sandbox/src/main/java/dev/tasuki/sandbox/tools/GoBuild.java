@@ -41,7 +41,7 @@ final class GoBuild {
       Locale language,
       CacheFolder cache) {
     this.tool = tool;
-    this.sources = home.resolve("tools").resolve(tool.folder());
+    this.sources = home.resolve(ToolsCache.PROGRAMS).resolve(tool.folder());
     this.environment = environment;
     this.progress = progress;
     this.language = language;

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Programs that Go builds from modules that the checkout pins.
  *
- * @param folder the name of its folders, below {@code tools} and in the cache
+ * @param folder the name of its folders, below {@code tools/programs} and in the cache
  * @param title for users, within a sentence
  * @param parts in the order of the time that they take
  */

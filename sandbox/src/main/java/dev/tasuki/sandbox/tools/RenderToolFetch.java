@@ -83,7 +83,7 @@ public record RenderToolFetch(Path home, Map<String, String> environment, Consum
   }
 
   private boolean fromCondaForge(RenderTool tool, Path folder) throws IOException {
-    Path script = home.resolve("tools/conda-forge");
+    Path script = home.resolve("tools/programs/conda-forge");
     String path = environment.getOrDefault("PATH", "");
     if (!Files.isExecutable(script)
         || List.of("micromamba", "mamba", "conda").stream()

@@ -17,10 +17,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * {@code ${XDG_CACHE_HOME:-~/.cache}/tasuki/tools}: a Python environment with moto and the Temporal
- * command line, at the versions and hashes of {@code tools/requirements.txt}, a Kubernetes control
- * plane, at those of {@code tools/kubernetes}, Helm, Prometheus, and the released version, at the
- * commits of {@code tools/released}. Fetching is idempotent and safe when two do it at once.
+ * Fetches or builds what {@code tools/programs} pins, into {@code
+ * ${XDG_CACHE_HOME:-~/.cache}/tasuki/tools}. Fetching is idempotent and safe when two do it at once.
  */
 public final class ToolsCache {
   /**
@@ -28,6 +26,9 @@ public final class ToolsCache {
    * else its own database file.
    */
   public static final String SERVER = "TASUKI_TEMPORAL";
+
+  /** The folder of the checkout or the archive whose scripts fetch and build programs. */
+  static final String PROGRAMS = "tools/programs";
 
   private static final String UNPACK =
       """
@@ -63,7 +64,7 @@ public final class ToolsCache {
   public ToolsCache(
       Path home, Map<String, String> environment, Consumer<String> progress, Locale language) {
     this.home = home;
-    this.requirements = home.resolve("tools").resolve("requirements.txt");
+    this.requirements = home.resolve(PROGRAMS).resolve("moto/requirements.txt");
     this.environment = Map.copyOf(environment);
     this.progress = progress;
     this.language = language;
@@ -98,7 +99,7 @@ public final class ToolsCache {
 
   /** The same command, whose development server is the released one on PostgreSQL. */
   private Path onPostgresql(Path temporal) {
-    Path sources = home.resolve("tools").resolve("temporal");
+    Path sources = home.resolve(PROGRAMS).resolve("temporal");
     Path build = sources.resolve("build");
     List<Path> pins =
         List.of(
@@ -189,7 +190,7 @@ public final class ToolsCache {
   }
 
   /**
-   * The folder that {@code tools/nodes/fetch} fills for a cluster with real nodes.
+   * The folder that {@code tools/programs/nodes/fetch} fills for a cluster with real nodes.
    *
    * @throws RunbookException with {@link RunbookError#TOOL_MISSING} and what to do
    */
@@ -198,11 +199,11 @@ public final class ToolsCache {
   }
 
   /**
-   * The folder that a script below {@code tools} fills. It is filled again when the script or one
+   * The folder that a script below {@code tools/programs} fills. It is filled again when the script or one
    * of the pinned files beside it changes.
    */
   public Path builtByScript(String name, String script, List<String> pinned, String... arguments) {
-    Path build = home.resolve("tools").resolve(script);
+    Path build = home.resolve(PROGRAMS).resolve(script);
     Map<String, String> variables = new HashMap<>(environment);
     variables.put("JAVA_HOME", System.getProperty("java.home"));
     return cache.of(
@@ -217,9 +218,9 @@ public final class ToolsCache {
                 progress));
   }
 
-  /** A Python environment with the packages of {@code tools/NAME/requirements.txt}. */
+  /** A Python environment with the packages of {@code tools/programs/NAME/requirements.txt}. */
   public Path pythonWith(String name) {
-    return pythonWith(name, home.resolve("tools").resolve(name).resolve("requirements.txt"));
+    return pythonWith(name, home.resolve(PROGRAMS).resolve(name).resolve("requirements.txt"));
   }
 
   /** A Python environment with the packages that a file pins by their hashes. */
@@ -227,9 +228,9 @@ public final class ToolsCache {
     return cache.of(name, List.of(pinned), ready -> install(pinned, ready));
   }
 
-  /** The folder that {@code tools/NAME/fetch} fills. */
+  /** The folder that {@code tools/programs/NAME/fetch} fills. */
   public Path fetchedByScript(String name, String title) {
-    Path fetch = home.resolve("tools").resolve(name).resolve("fetch");
+    Path fetch = home.resolve(PROGRAMS).resolve(name).resolve("fetch");
     return cache.of(
         name,
         List.of(fetch),

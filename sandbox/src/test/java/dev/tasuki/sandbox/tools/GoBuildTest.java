@@ -181,7 +181,7 @@ class GoBuildTest {
   void whatMavenBuildsAheadIsNamedAsTheCacheNamesIt() throws Exception {
     pretendGo("true");
     ProcessBuilder ahead =
-        new ProcessBuilder(HOME.resolve("tools/kubernetes/ahead").toString(), "--folder");
+        new ProcessBuilder(HOME.resolve("tools/programs/kubernetes/ahead").toString(), "--folder");
     ahead.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
 
     String named = new String(ahead.start().getInputStream().readAllBytes(), UTF_8);
@@ -192,7 +192,7 @@ class GoBuildTest {
   @Test
   void whatTheLauncherInstallsAheadIsNamedAsTheCacheNamesIt() throws Exception {
     Map<String, String> environment = Map.of("XDG_CACHE_HOME", folder.toString());
-    ProcessBuilder ahead = new ProcessBuilder(HOME.resolve("tools/ahead").toString(), "--folder");
+    ProcessBuilder ahead = new ProcessBuilder(HOME.resolve("tools/programs/ahead").toString(), "--folder");
     ahead.environment().putAll(environment);
 
     String named = new String(ahead.start().getInputStream().readAllBytes(), UTF_8);
@@ -201,7 +201,7 @@ class GoBuildTest {
             new CacheFolder(environment, _ -> {}, Locale.ENGLISH)
                 .of(
                     "python",
-                    List.of(HOME.resolve("tools/requirements.txt")),
+                    List.of(HOME.resolve("tools/programs/moto/requirements.txt")),
                     Files::createDirectory))
         .isEqualTo(Path.of(named.strip()));
   }
@@ -231,9 +231,9 @@ class GoBuildTest {
         new GoTool(
             "helm",
             Text.literal("Helm"),
-            List.of("helm"),
+            List.of("v4"),
             List.of(
-                new GoProgram("helm", "helm", "helm.sh/helm/v4", List.of("version", "--short"))));
+                new GoProgram("helm", "v4", "helm.sh/helm/v4", List.of("version", "--short"))));
 
     assertThat(cache("").programs(helm).get("helm"))
         .asString()

@@ -50,7 +50,7 @@ final class PythonProgramTest {
   @Test
   void thePagesNameTheVersionForWhichThePackagesArePinned() {
     assertThat(CHECKOUT.resolve(".python-version")).hasContent(PythonProgram.OLDEST);
-    assertThat(CHECKOUT.resolve("tools/requirements.txt"))
+    assertThat(CHECKOUT.resolve("tools/programs/moto/requirements.txt"))
         .content()
         .contains("--python-version " + PythonProgram.OLDEST);
     for (String file :

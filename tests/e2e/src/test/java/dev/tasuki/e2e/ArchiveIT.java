@@ -210,7 +210,7 @@ final class ArchiveIT {
           .allMatch(file -> Files.exists(installed.resolve(file)));
     }
     assertThat(List.of("conda-forge", "kubernetes/build", "postgresql/fetch"))
-        .allMatch(script -> Files.isExecutable(installed.resolve("tools").resolve(script)));
+        .allMatch(script -> Files.isExecutable(installed.resolve("tools/programs/" + script)));
   }
 
   @Test

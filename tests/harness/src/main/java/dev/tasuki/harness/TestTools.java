@@ -17,8 +17,8 @@ public final class TestTools {
       new GoTool(
           "helm",
           Text.literal("Helm"),
-          List.of("helm"),
-          List.of(new GoProgram("helm", "helm", "helm.sh/helm/v4", List.of("version", "--short"))));
+          List.of("v4"),
+          List.of(new GoProgram("helm", "v4", "helm.sh/helm/v4", List.of("version", "--short"))));
 
   private static final GoTool KUBE_STATE_METRICS =
       new GoTool(
@@ -37,11 +37,6 @@ public final class TestTools {
   /** Helm from the {@code PATH} if its version fits; otherwise it is built. */
   public static Path fetchHelm(ToolsCache tools) {
     return Objects.requireNonNull(tools.programs(HELM).get("helm"));
-  }
-
-  /** Always from conda-forge, since that of the {@code PATH} may be another version. */
-  public static Path fetchHelm3(ToolsCache tools) {
-    return tools.fetchedByScript("helm3", "Helm 3").resolve("helm");
   }
 
   public static Path fetchKubeStateMetrics(ToolsCache tools) {
@@ -106,7 +101,7 @@ public final class TestTools {
     return tools.fetchedByScript("faketime", "libfaketime").resolve("libfaketime.so");
   }
 
-  /** A folder with OpenSSH and sudo, for {@code tools/openssh/host}. */
+  /** A folder with OpenSSH and sudo, for {@code tools/programs/openssh/host}. */
   public static Path fetchOpenssh(ToolsCache tools) {
     return tools.fetchedByScript("openssh", "OpenSSH");
   }
@@ -121,7 +116,7 @@ public final class TestTools {
     return tools.fetchedByScript("redis", "Redis");
   }
 
-  /** A folder with buildah, for {@code tools/buildah/image}. */
+  /** A folder with buildah, for {@code tools/programs/buildah/image}. */
   public static Path fetchBuildah(ToolsCache tools) {
     return tools.fetchedByScript("buildah", "buildah");
   }
@@ -139,6 +134,6 @@ public final class TestTools {
 
   /** A commit of this checkout, built: {@code lib}, and each application's class path. */
   public static Path fetchRelease(ToolsCache tools, String commit) {
-    return tools.builtByScript("released-" + commit, "released/build", List.of(), commit);
+    return tools.builtByScript("released-" + commit, "tasuki/build", List.of(), commit);
   }
 }

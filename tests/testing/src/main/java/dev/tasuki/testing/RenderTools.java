@@ -19,7 +19,7 @@ public final class RenderTools {
    */
   public static synchronized Map<String, String> fetch() {
     if (printed.isEmpty()) {
-      printed = run(MarkdownPage.CHECKOUT.resolve("tools/render/build").toString());
+      printed = run(MarkdownPage.CHECKOUT.resolve("tools/programs/render").toString());
     }
     return System.getenv();
   }

@@ -41,7 +41,7 @@ public final class Commands {
 
   public static void print(Path home, Sandbox sandbox, int rounds, PrintStream out)
       throws IOException, InterruptedException {
-    String commit = Files.readAllLines(home.resolve("tools/released/commit")).getLast();
+    String commit = Files.readAllLines(home.resolve("tools/release/commits")).getLast();
     Path release =
         TestTools.fetchRelease(new ToolsCache(home, System.getenv(), _ -> {}, Locale.ROOT), commit);
     String script =

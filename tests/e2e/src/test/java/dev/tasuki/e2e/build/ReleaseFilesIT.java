@@ -38,7 +38,7 @@ final class ReleaseFilesIT {
         "deploy/chart/tasuki/Chart.yaml | appVersion: %s",
         "deploy/image/Dockerfile | image.version=%s",
         "examples/plugin/pom.xml | <tasuki.version>%s<",
-        "tools/lint/pom.xml | <version>%s<"
+        "tools/programs/lint/pom.xml | <version>%s<"
       })
   void aFileHasTheVersionOfThePom(String file, String form) {
     assertThat(HOME.resolve(file)).content().contains(form.replace("%s", Release.VERSION));

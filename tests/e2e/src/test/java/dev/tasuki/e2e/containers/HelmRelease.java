@@ -179,7 +179,7 @@ final class HelmRelease {
           StandardCopyOption.REPLACE_EXISTING);
     }
     run(
-        NeedsContainers.HOME.resolve("tools/buildah/image"),
+        NeedsContainers.HOME.resolve("tools/programs/buildah/image"),
         TestTools.fetchBuildah(NeedsContainers.TOOLS),
         System.getProperty("java.home"),
         release,

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Lets a release work with a journal and encrypted histories, and records what it stores for {@link
- * StoredStateIT}. {@code tools/released/record} runs this.
+ * StoredStateIT}. {@code tools/release/record} runs this.
  */
 @EnabledIfSystemProperty(named = "tasuki.record-formats", matches = ".+")
 final class RecordReleasesIT {

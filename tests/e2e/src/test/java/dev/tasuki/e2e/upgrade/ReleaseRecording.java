@@ -93,7 +93,7 @@ record ReleaseRecording(
   }
 
   static ReleaseRecording unpack(int format, Path folder) throws IOException {
-    assertThat(archive(format)).as("run tools/released/record %d", format).exists();
+    assertThat(archive(format)).as("run tools/release/record %d", format).exists();
     run("tar", "-xzf", archive(format).toString(), "--directory=" + Files.createDirectory(folder));
     return Json.read(Files.readString(folder.resolve(DESCRIPTION)), ReleaseRecording.class);
   }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * A release, as {@code tools/released} builds it from the history of this checkout.
+ * A release, as {@code tools/programs/tasuki/build} builds it from the history of this checkout.
  *
  * @param format its format version: 1 for the first release
  * @param folder with a class path for each application
@@ -47,7 +47,7 @@ record ReleasedBuild(int format, Path folder) {
   }
 
   private static List<String> commits() throws IOException {
-    return Files.readAllLines(HOME.resolve("tools/released/commit"));
+    return Files.readAllLines(HOME.resolve("tools/release/commits"));
   }
 
   /** From the tools cache; built if it is not there. Skips the test in a clone without history. */

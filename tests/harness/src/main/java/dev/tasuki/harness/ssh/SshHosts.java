@@ -49,7 +49,7 @@ public final class SshHosts implements AutoCloseable {
   public SshHost start(String name, String... sshdConfig) {
     List<String> command =
         List.of(
-            home.resolve("tools/openssh/host").toString(),
+            home.resolve("tools/programs/openssh/host").toString(),
             programs.toString(),
             folder.toString(),
             name);

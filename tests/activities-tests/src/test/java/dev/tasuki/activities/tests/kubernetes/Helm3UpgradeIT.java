@@ -8,11 +8,10 @@ import dev.tasuki.catalogue.kubernetes.ApplyObject;
 import dev.tasuki.catalogue.kubernetes.PatchObject;
 import dev.tasuki.catalogue.kubernetes.SetField;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;
-import dev.tasuki.harness.TestTools;
 import dev.tasuki.processes.ProgramOutput;
-import dev.tasuki.sandbox.tools.NeededTool;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.OnlyInLongSuite;
+import dev.tasuki.testing.RenderTools;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 @OnlyInLongSuite
 @Tag(LongSuite.GIT)
 class Helm3UpgradeIT {
-  private static final NeededTool<Path> HELM_3 = NeededTool.fetch("Helm 3", TestTools::fetchHelm3);
   private static final String SERVICE =
       """
       apiVersion: v1
@@ -49,7 +47,7 @@ class Helm3UpgradeIT {
 
   @BeforeEach
   void open() {
-    release = new ShopRelease(shop, folder, HELM_3.get());
+    release = new ShopRelease(shop, folder, RenderTools.path("helm"));
     handlers = shop.onCluster().adminHandlers();
   }
 
