@@ -88,7 +88,8 @@ class Fleet:
 
 def new_key(programs: Path, file: Path) -> str:
     """Returns the public key."""
-    subprocess.run([programs / "usr/bin/ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "", "-f", file], check=True)
+    keygen = programs / "packages/usr/bin/ssh-keygen"
+    subprocess.run([keygen, "-q", "-t", "ed25519", "-N", "", "-C", "", "-f", file], check=True)
     return file.with_suffix(".pub").read_text()
 
 
@@ -107,7 +108,7 @@ def ssh_fleet(folder: Path, count: int) -> Iterator[Fleet]:
     """Needs root."""
     programs = made_by_script("openssh", "fetch")
     (folder / "sockets").mkdir(parents=True)
-    fleet = Fleet([], [], programs / "usr/bin/ssh", folder / "key", folder / "known_hosts")
+    fleet = Fleet([], [], programs / "packages/usr/bin/ssh", folder / "key", folder / "known_hosts")
     login_key = new_key(programs, fleet.key)
     with ExitStack() as stack:
         for number, first in enumerate(range(0, count, HOSTS_OF_A_SERVER)):

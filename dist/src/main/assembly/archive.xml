@@ -138,10 +138,13 @@
       <outputDirectory>tools</outputDirectory>
       <includes>
         <include>nodes/*</include>
+        <include>programs/alertmanager/fetch</include>
         <include>programs/conda-forge</include>
+        <include>programs/debian</include>
         <include>programs/kubernetes/build</include>
         <include>programs/nodes/fetch</include>
         <include>programs/postgresql/fetch</include>
+        <include>programs/prometheus/fetch</include>
         <include>programs/temporal/fetch</include>
       </includes>
       <fileMode>0755</fileMode>

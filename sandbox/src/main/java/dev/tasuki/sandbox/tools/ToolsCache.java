@@ -30,21 +30,6 @@ public final class ToolsCache {
   /** The folder of the checkout or the archive whose scripts fetch and build programs. */
   static final String PROGRAMS = "tools/programs";
 
-  private static final String UNPACK =
-      """
-      set -e
-      mkdir -p "$1"
-      cd "$1"
-      rm -f "$2"_*.deb
-      apt-get download "$2"
-      dpkg -x "$2"_*.deb .
-      rm "$2"_*.deb
-      if [ "$2" = prometheus-alertmanager ]; then
-        # Debian compiles the folder of its templates in. This one is relative, and as long.
-        LC_ALL=C sed -i 's,/usr/share/prometheus/,.././share/prometheus/,g' "usr/bin/$2"
-      fi
-      """;
-
   private final Path home;
   private final Path requirements;
   private final Map<String, String> environment;
@@ -151,10 +136,11 @@ public final class ToolsCache {
     if (promtool.isPresent() && prometheus.isPresent()) {
       return new PrometheusPrograms(prometheus.get(), promtool.get());
     }
-    if (onPath("apt-get").isEmpty() || onPath("dpkg").isEmpty()) {
+    if (onPath("apt-get").isEmpty()) {
       throw Missing.because(Text.of("tools.prometheus"));
     }
-    return PrometheusPrograms.in(programsOfPackage("prometheus"));
+    return PrometheusPrograms.in(
+        fetchedByScript("prometheus", "Prometheus").resolve("packages/usr/bin"));
   }
 
   /** Alertmanager, found as {@link #fetchPrometheus} finds Prometheus. Run it in its own folder. */
@@ -162,21 +148,12 @@ public final class ToolsCache {
     String debian = "prometheus-alertmanager";
     return onPath("alertmanager")
         .or(() -> onPath(debian))
-        .orElseGet(() -> programsOfPackage(debian).resolve(debian));
+        .orElseGet(() -> fetchAlertmanagerPackage().resolve(debian));
   }
 
-  /** The folder with the programs of a Debian package. */
-  public Path programsOfPackage(String name) {
-    return cache.of(name, List.of(), ready -> unpack(name, ready)).resolve("usr").resolve("bin");
-  }
-
-  private void unpack(String name, Path ready) throws IOException {
-    progress.accept(Text.of("tools." + name + ".fetching", ready).in(language));
-    Command.run(
-        List.of("sh", "-c", UNPACK, "sh", ready.toString(), name),
-        Map.of(),
-        Text.of("try.debian", name),
-        _ -> {});
+  /** The folder with the programs of Debian's Alertmanager. */
+  public Path fetchAlertmanagerPackage() {
+    return fetchedByScript("alertmanager", "Alertmanager").resolve("packages/usr/bin");
   }
 
   /**
@@ -234,12 +211,14 @@ public final class ToolsCache {
     return cache.of(
         name,
         List.of(fetch),
-        ready ->
-            Command.run(
-                List.of(fetch.toString(), ready.toString()),
-                environment,
-                Text.of("try.fetch", title),
-                progress));
+        ready -> {
+          progress.accept(Text.of("tools.program.fetching", title, ready).in(language));
+          Command.run(
+              List.of(fetch.toString(), ready.toString()),
+              environment,
+              Text.of("try.fetch", title),
+              progress);
+        });
   }
 
   private void install(Path pinned, Path ready) throws IOException {

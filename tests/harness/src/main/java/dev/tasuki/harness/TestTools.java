@@ -46,13 +46,13 @@ public final class TestTools {
   public static Path fetchAmtool(ToolsCache tools) {
     return tools
         .onPath("amtool")
-        .orElseGet(() -> tools.programsOfPackage("prometheus-alertmanager").resolve("amtool"));
+        .orElseGet(() -> tools.fetchAlertmanagerPackage().resolve("amtool"));
   }
 
   public static Path fetchNginx(ToolsCache tools) {
     return tools
         .onPath("nginx")
-        .orElseGet(() -> tools.programsOfPackage("nginx").resolveSibling("sbin").resolve("nginx"));
+        .orElseGet(() -> tools.fetchedByScript("nginx", "nginx").resolve("packages/usr/sbin/nginx"));
   }
 
   public static Path fetchActionlint(ToolsCache tools) {

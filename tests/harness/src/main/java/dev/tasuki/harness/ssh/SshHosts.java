@@ -105,7 +105,7 @@ public final class SshHosts implements AutoCloseable {
 
   /** Runs {@code ssh-keygen}, and returns what it printed. */
   public String keygen(String... arguments) {
-    String program = programs.resolve("usr/bin/ssh-keygen").toString();
+    String program = programs.resolve("packages/usr/bin/ssh-keygen").toString();
     return ProgramOutput.of(Stream.concat(Stream.of(program), Stream.of(arguments)).toList())
         .ofSuccess();
   }
