@@ -4,20 +4,12 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Terminal;
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.sandbox.demo.DemoApplication;
-import dev.tasuki.sandbox.tools.ToolsCache;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /** The way into the sandbox: only commands that need it load its classes. */
 public final class Demonstration {
   private Demonstration() {}
-
-  /** The copy of Temporal's command line that a demo has installed. */
-  public static Optional<Path> installedTemporal(Path home, Terminal terminal) {
-    return new ToolsCache(home, terminal.environment(), _ -> {}, terminal.language())
-        .installedTemporal();
-  }
 
   static ExitCode run(List<String> arguments, Terminal terminal) {
     Installation.at(Path.of(System.getProperty("tasuki.home", "."))).requireWhole();

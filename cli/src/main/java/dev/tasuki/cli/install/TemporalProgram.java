@@ -4,7 +4,6 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.TerminalCommand;
-import dev.tasuki.cli.admin.Demonstration;
 import dev.tasuki.configuration.installation.RenderTool;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -35,9 +34,12 @@ public record TemporalProgram(Path path, String server) {
   private static final Pattern SERVER = Pattern.compile("(?i)\\(server v?(\\d+\\.\\d+)");
 
   /**
-   * The installation's program, the pinned one in the user's cache, those on the PATH, and the
-   * demo's.
+   * For the server that wrote a database, another one that is known to open it. The demo of
+   * releases up to 0.6.0 installed 1.32, which has the same schema as the pinned 1.31.
    */
+  private static final Map<String, String> SUBSTITUTES = Map.of("1.32", "1.31");
+
+  /** The installation's program, the pinned one in the user's cache, and those on the PATH. */
   public static List<Path> candidates(Path home, TerminalCommand command)
       throws IOException, InterruptedException {
     Map<String, String> environment = command.terminal().environment();
@@ -61,11 +63,9 @@ public record TemporalProgram(Path path, String server) {
               != 0;
     }
     List<Path> found =
-        Stream.of(
+        Stream.concat(
                 Stream.of(shipped, cached).filter(Files::isExecutable),
-                SearchPath.all(path, "temporal").stream(),
-                Demonstration.installedTemporal(home, command.terminal()).stream())
-            .flatMap(programs -> programs)
+                SearchPath.all(path, "temporal").stream())
             .toList();
     if (found.isEmpty()) {
       throw new CliException(ExitCode.CANNOT_REACH, command.text("cli.server.no-temporal", PINNED));
@@ -77,19 +77,27 @@ public record TemporalProgram(Path path, String server) {
   }
 
   /**
-   * Chooses the first candidate with the recorded version, or with any if none is recorded.
+   * Chooses the first candidate with the recorded version, else the first with its substitute. If
+   * none is recorded, any version will do.
    *
    * @throws RunbookException with {@link RunbookError#TOOL_MISSING} if there is none
    */
   public static TemporalProgram choose(List<Path> candidates, Path database) {
     Optional<String> recorded = recorded(database);
+    List<TemporalProgram> substitutes = new ArrayList<>();
     List<String> others = new ArrayList<>();
     for (Path candidate : candidates) {
       Optional<String> server = serverOf(candidate);
       if (server.isPresent() && (recorded.isEmpty() || recorded.equals(server))) {
         return new TemporalProgram(candidate, server.get());
       }
+      if (server.isPresent() && recorded.map(SUBSTITUTES::get).equals(server)) {
+        substitutes.add(new TemporalProgram(candidate, server.get()));
+      }
       others.add(candidate + " (" + server.orElse("?") + ")");
+    }
+    if (!substitutes.isEmpty()) {
+      return substitutes.getFirst();
     }
     String found = String.join(", ", others);
     throw new RunbookException(

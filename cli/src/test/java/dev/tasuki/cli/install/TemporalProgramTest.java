@@ -41,6 +41,21 @@ final class TemporalProgramTest {
   }
 
   @Test
+  void thePinnedVersionOpensADatabaseOfAnEarlierDemoUnlessItsOwnVersionIsThere()
+      throws IOException {
+    Path database = Files.createFile(folder.resolve("temporal.db"));
+    Path own = program("1.32.0");
+    TemporalProgram.choose(List.of(own), database).recordFor(database);
+    Path pinned = program("1.31.0");
+    Path older = program("1.30.0");
+
+    assertThat(TemporalProgram.choose(List.of(pinned, own), database).path()).isEqualTo(own);
+    assertThat(TemporalProgram.choose(List.of(older, pinned), database).path()).isEqualTo(pinned);
+    assertThatThrownBy(() -> TemporalProgram.choose(List.of(older), database))
+        .hasMessageContainingAll("Server 1.32", "(1.30)");
+  }
+
+  @Test
   void aProgramOfAnUnknownVersionOpensNothing() throws IOException {
     List<Path> candidates = List.of(program("unknown"), folder.resolve("removed"));
 

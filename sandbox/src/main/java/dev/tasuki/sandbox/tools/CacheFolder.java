@@ -15,7 +15,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
@@ -44,6 +43,11 @@ final class CacheFolder {
     void into(Path place) throws IOException;
   }
 
+  /** Something that writes to the cache. */
+  interface Work {
+    void run() throws IOException;
+  }
+
   /**
    * The folder of a tool at the version that its pins say, filled if nobody has yet.
    *
@@ -56,6 +60,21 @@ final class CacheFolder {
     if (Files.exists(marker(ready))) {
       return ready;
     }
+    locked(
+        name,
+        () -> {
+          if (!Files.exists(marker(ready))) {
+            installation.into(ready);
+            Path written = Files.writeString(ready.resolve("complete.new"), name);
+            Files.move(written, marker(ready), StandardCopyOption.ATOMIC_MOVE);
+            progress.accept(Text.of("tools.there").in(language));
+          }
+        });
+    return ready;
+  }
+
+  /** Does the work while no other thread or process does work of this name. */
+  void locked(String name, Work work) {
     IN_THIS_JVM.lock();
     try {
       Files.createDirectories(folder);
@@ -64,26 +83,14 @@ final class CacheFolder {
                   folder.resolve(name + ".lock"),
                   StandardOpenOption.CREATE,
                   StandardOpenOption.WRITE);
-          FileLock held = lock(channel)) {
-        if (held.isValid() && !Files.exists(marker(ready))) {
-          installation.into(ready);
-          Path written = Files.writeString(ready.resolve("complete.new"), name);
-          Files.move(written, marker(ready), StandardCopyOption.ATOMIC_MOVE);
-          progress.accept(Text.of("tools.there").in(language));
-        }
+          FileLock _ = lock(channel)) {
+        work.run();
       }
-      return ready;
     } catch (IOException e) {
       throw Missing.because(Text.of("tools.write", folder, CauseText.message(e)), e);
     } finally {
       IN_THIS_JVM.unlock();
     }
-  }
-
-  /** The same folder, if somebody has filled it. */
-  Optional<Path> filled(String tool, List<Path> pins) {
-    return Optional.of(folder.resolve(tool + "-" + version(pins)))
-        .filter(ready -> Files.exists(marker(ready)));
   }
 
   private FileLock lock(FileChannel channel) throws IOException {

@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.tools;
 
+import dev.tasuki.configuration.installation.RenderTool;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.SearchPath;
@@ -18,7 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * Fetches or builds what {@code tools/programs} pins, into {@code
- * ${XDG_CACHE_HOME:-~/.cache}/tasuki/tools}. Fetching is idempotent and safe when two do it at once.
+ * ${XDG_CACHE_HOME:-~/.cache}/tasuki/tools}. Fetching is idempotent and safe when two do it at
+ * once.
  */
 public final class ToolsCache {
   /**
@@ -62,24 +64,31 @@ public final class ToolsCache {
    * @throws RunbookException with {@link RunbookError#TOOL_MISSING} and what to do
    */
   public Tools fetch() {
-    Path bin =
+    Path python =
         cache
             .of("python", List.of(requirements), ready -> install(requirements, ready))
-            .resolve("bin");
+            .resolve("bin/python");
     Optional<Path> onPath = onPath("temporal");
     onPath.ifPresent(path -> progress.accept(Text.of("tools.temporal.found", path).in(language)));
-    Path temporal = onPath.orElse(bin.resolve("temporal"));
+    Path temporal = onPath.orElseGet(this::fetchPinnedTemporal);
     boolean postgresql = environment.getOrDefault(SERVER, "").equals("postgresql");
-    return new Tools(postgresql ? onPostgresql(temporal) : temporal, bin.resolve("python"));
+    return new Tools(postgresql ? onPostgresql(temporal) : temporal, python);
   }
 
-  /** Temporal's command line, if {@link #fetch} has installed it. This fetches nothing. */
-  public Optional<Path> installedTemporal() {
-    return Files.exists(requirements)
-        ? cache
-            .filled("python", List.of(requirements))
-            .map(folder -> folder.resolve("bin/temporal"))
-        : Optional.empty();
+  /**
+   * The Temporal that {@code tasuki run} and {@code tasuki server} use too, from conda-forge or
+   * from its makers.
+   *
+   * @throws RunbookException with {@link RunbookError#TOOL_MISSING} and what to do
+   */
+  public Path fetchPinnedTemporal() {
+    Path program = RenderTool.TEMPORAL.inCache(environment);
+    if (!Files.isExecutable(program)) {
+      RenderToolFetch fetch =
+          new RenderToolFetch(home, environment, line -> progress.accept(line.in(language)));
+      cache.locked("temporal", () -> fetch.into(List.of(RenderTool.TEMPORAL), Optional.empty()));
+    }
+    return program;
   }
 
   /** The same command, whose development server is the released one on PostgreSQL. */
@@ -92,7 +101,7 @@ public final class ToolsCache {
             sources.resolve("temporal"),
             sources.resolve("go.mod"),
             sources.resolve("go.sum"),
-            requirements);
+            sources.resolve("fetch"));
     return cache
         .of(
             "temporal",
@@ -176,8 +185,8 @@ public final class ToolsCache {
   }
 
   /**
-   * The folder that a script below {@code tools/programs} fills. It is filled again when the script or one
-   * of the pinned files beside it changes.
+   * The folder that a script below {@code tools/programs} fills. It is filled again when the script
+   * or one of the pinned files beside it changes.
    */
   public Path builtByScript(String name, String script, List<String> pinned, String... arguments) {
     Path build = home.resolve(PROGRAMS).resolve(script);

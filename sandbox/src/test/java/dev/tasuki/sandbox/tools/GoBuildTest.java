@@ -192,7 +192,8 @@ class GoBuildTest {
   @Test
   void whatTheLauncherInstallsAheadIsNamedAsTheCacheNamesIt() throws Exception {
     Map<String, String> environment = Map.of("XDG_CACHE_HOME", folder.toString());
-    ProcessBuilder ahead = new ProcessBuilder(HOME.resolve("tools/programs/ahead").toString(), "--folder");
+    ProcessBuilder ahead =
+        new ProcessBuilder(HOME.resolve("tools/programs/ahead").toString(), "--folder");
     ahead.environment().putAll(environment);
 
     String named = new String(ahead.start().getInputStream().readAllBytes(), UTF_8);
@@ -232,8 +233,7 @@ class GoBuildTest {
             "helm",
             Text.literal("Helm"),
             List.of("v4"),
-            List.of(
-                new GoProgram("helm", "v4", "helm.sh/helm/v4", List.of("version", "--short"))));
+            List.of(new GoProgram("helm", "v4", "helm.sh/helm/v4", List.of("version", "--short"))));
 
     assertThat(cache("").programs(helm).get("helm"))
         .asString()

@@ -38,7 +38,7 @@ final class PythonProgramTest {
 
     assertThatThrownBy(cache::fetch)
         .hasMessageContainingAll(python + " is Python " + version, "3.15 or newer");
-    assertThat(cache.installedTemporal()).isEmpty();
+    assertThat(folder.resolve("tasuki/tools")).isDirectoryNotContaining(Files::isDirectory);
   }
 
   @ParameterizedTest

@@ -209,7 +209,14 @@ final class ArchiveIT {
       assertThat(files.map(MarkdownPage.CHECKOUT::relativize).toList())
           .allMatch(file -> Files.exists(installed.resolve(file)));
     }
-    assertThat(List.of("conda-forge", "debian", "kubernetes/build", "postgresql/fetch", "prometheus/fetch", "alertmanager/fetch"))
+    assertThat(
+            List.of(
+                "conda-forge",
+                "debian",
+                "kubernetes/build",
+                "postgresql/fetch",
+                "prometheus/fetch",
+                "alertmanager/fetch"))
         .allMatch(script -> Files.isExecutable(installed.resolve("tools/programs/" + script)));
   }
 

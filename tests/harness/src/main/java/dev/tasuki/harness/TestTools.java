@@ -52,7 +52,8 @@ public final class TestTools {
   public static Path fetchNginx(ToolsCache tools) {
     return tools
         .onPath("nginx")
-        .orElseGet(() -> tools.fetchedByScript("nginx", "nginx").resolve("packages/usr/sbin/nginx"));
+        .orElseGet(
+            () -> tools.fetchedByScript("nginx", "nginx").resolve("packages/usr/sbin/nginx"));
   }
 
   public static Path fetchActionlint(ToolsCache tools) {
@@ -65,11 +66,6 @@ public final class TestTools {
     return tools
         .onPath("gitea")
         .orElseGet(() -> tools.fetchedByScript("gitea", "Gitea").resolve("gitea"));
-  }
-
-  /** The Temporal that {@code tasuki server} runs. */
-  public static Path fetchEmbeddedTemporal(ToolsCache tools) {
-    return tools.fetchedByScript("temporal", "Temporal").resolve("temporal");
   }
 
   /** The released Temporal server. Building it takes ten minutes or more. */

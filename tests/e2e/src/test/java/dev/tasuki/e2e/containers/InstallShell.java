@@ -60,7 +60,7 @@ final class InstallShell {
   static Path unpack(Path folder) throws IOException {
     Path release = HelmRelease.unpack(folder);
     Files.createSymbolicLink(
-        release.resolve("lib/temporal"), TestTools.fetchEmbeddedTemporal(NeedsContainers.TOOLS));
+        release.resolve("lib/temporal"), NeedsContainers.TOOLS.fetchPinnedTemporal());
     return release;
   }
 

@@ -49,7 +49,7 @@ final class ReadmeExampleIT {
 
   /** Leaves Temporal where the demo does. The example's sleep lasts as long as the file exists. */
   private void install(Path paused) throws IOException {
-    Path demo = OtherPrograms.fetch(ToolsCache::fetch).python().resolve("../..").normalize();
+    Path demo = OtherPrograms.fetch(ToolsCache::fetchPinnedTemporal).resolveSibling("");
     Files.createSymbolicLink(
         Files.createDirectories(state.resolve("cache/tasuki/tools")).resolve(demo.getFileName()),
         demo);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.e2e.NeedsAControlPlane;
 import dev.tasuki.e2e.documents.OtherPrograms;
-import dev.tasuki.harness.TestTools;
 import dev.tasuki.journal.bundle.EvidenceBundle;
 import dev.tasuki.processes.Await;
 import dev.tasuki.processes.ChildProcess;
@@ -67,7 +66,7 @@ final class ServerIT {
   @Test
   void itReloadsConnectsSlackAndMovesToAnotherTemporal() throws Exception {
     KubernetesPrograms programs = OtherPrograms.fetch(ToolsCache::fetchKubernetes);
-    Path temporal = OtherPrograms.fetch(TestTools::fetchEmbeddedTemporal);
+    Path temporal = OtherPrograms.fetch(ToolsCache::fetchPinnedTemporal);
     TemporalServer.Options own =
         new TemporalServer.Options(
             temporal,

@@ -32,6 +32,11 @@ record ShiftedClock(long seconds) {
   /** What Go's {@code time.Now} adds to Unix time, because it counts seconds from 1885. */
   private static final long GO_EPOCH = 2_682_288_000L;
 
+  /**
+   * Temporal's machine code is at the start of its file. Most of the other 500 MB is its Web UI.
+   */
+  private static final int CODE_BYTES = 64 << 20;
+
   /** Searching a program for that constant takes seconds. */
   private static final Map<Path, Integer> PLACES = new ConcurrentHashMap<>();
 
@@ -91,7 +96,7 @@ record ShiftedClock(long seconds) {
 
   /** A Temporal on the PATH may expect another schema. */
   static Path pinnedTemporal() {
-    return ReleasedBuild.TOOLS.fetch().python().resolveSibling("temporal");
+    return ReleasedBuild.TOOLS.fetchPinnedTemporal();
   }
 
   /**
@@ -113,7 +118,7 @@ record ShiftedClock(long seconds) {
     int[] places;
     try (FileChannel file = FileChannel.open(program)) {
       ByteBuffer code =
-          file.map(FileChannel.MapMode.READ_ONLY, 0, file.size()).order(ByteOrder.LITTLE_ENDIAN);
+          file.map(FileChannel.MapMode.READ_ONLY, 0, CODE_BYTES).order(ByteOrder.LITTLE_ENDIAN);
       places =
           IntStream.rangeClosed(0, code.limit() - Integer.BYTES)
               .filter(at -> code.getInt(at) == (int) GO_EPOCH)
