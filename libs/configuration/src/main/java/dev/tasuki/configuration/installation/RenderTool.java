@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A program that renders repositories. Its version also stands in {@code tools/programs/render} and beside
- * its checksums.
+ * A program that renders repositories. Its version also stands in {@code tools/programs/render} and
+ * beside its checksums.
  */
 public record RenderTool(String name, String version) {
   /** Argo CD 3.2 renders with Helm 3, and a chart can tell which Helm renders it. */
@@ -20,7 +20,8 @@ public record RenderTool(String name, String version) {
   public static final List<RenderTool> ALL = List.of(HELM, KUSTOMIZE);
 
   /**
-   * It renders nothing, but is fetched and cached alike. {@code tools/programs/temporal/fetch} pins it too.
+   * It renders nothing, but is fetched and cached alike. {@code tools/programs/temporal/fetch} pins
+   * it too.
    */
   public static final RenderTool TEMPORAL = new RenderTool("temporal", "1.7.0");
 
