@@ -105,6 +105,8 @@
     <surefire.version>3.7.0</surefire.version>
     <!-- The integration tests of "mvn verify": the shipped runbooks' tests, the replays and the main job. The profile "integration" adds all others. -->
     <included.its>**/ShippedRunbookTestsIT.java,**/TwoJvmsIT.java,**/MainJobIT.java</included.its>
+    <!-- The slow unit tests, which the profile "integration" adds too. -->
+    <surefire.excludesFile>${maven.multiModuleProjectDirectory}/tests/slow-classes.txt</surefire.excludesFile>
     <skipITs>${skipTests}</skipITs>
     <!-- With the log levels in .mvn/jvm.config, this and statelessTestsetInfoReporter keep a passing build quiet. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -786,11 +788,12 @@
         </resources>
       </build>
     </profile>
-    <!-- Adds the second tier: the integration tests that "mvn verify" leaves out. -->
+    <!-- Adds the second tier: the slow unit tests and the integration tests that "mvn verify" leaves out. -->
     <profile>
       <id>integration</id>
       <properties>
         <included.its>**/*IT.java</included.its>
+        <surefire.excludesFile/>
       </properties>
     </profile>
     <!-- The long tests in full instead of a sample. .ci/long runs them in parts. -->
