@@ -793,7 +793,7 @@
       <id>integration</id>
       <properties>
         <included.its>**/*IT.java</included.its>
-        <surefire.excludesFile/>
+        <surefire.excludesFile>/dev/null</surefire.excludesFile>
       </properties>
     </profile>
     <!-- The long tests in full instead of a sample. .ci/long runs them in parts. -->

@@ -24,7 +24,7 @@ jobs:
       - uses: actions/checkout@v5
         with: { persist-credentials: false }
       - uses: ./.github/actions/tools
-      - run: .ci/maven verify -Dsurefire.excludesFile=   # with the slow unit tests
+      - run: .ci/maven verify -Dsurefire.excludesFile=/dev/null   # with the slow unit tests
       - run: .ci/maven verify -pl tests/activities-tests -Dit.test=ShellPlaceIT
       - run: .ci/maven verify -pl tests/e2e -Dit.test=LocalScriptsIT
       - run: ./tasuki tools --temporal --into target/programs && target/programs/temporal --version
