@@ -5,7 +5,6 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.configuration.installation.RenderTool;
-import dev.tasuki.configuration.installation.UserFolder;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.SearchPath;
@@ -16,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,9 +34,12 @@ public record TemporalProgram(Path path, String server) {
   private static final Pattern SERVER = Pattern.compile("(?i)\\(server v?(\\d+\\.\\d+)");
 
   /**
-   * The installation's program, the pinned one in the user's cache, those on the PATH, and the
-   * demo's.
+   * For the server that wrote a database, another one that is known to open it. The demo of
+   * releases up to 0.6.0 installed 1.32, which has the same schema as the pinned 1.31.
    */
+  private static final Map<String, String> SUBSTITUTES = Map.of("1.32", "1.31");
+
+  /** The installation's program, the pinned one in the user's cache, and those on the PATH. */
   public static List<Path> candidates(Path home, TerminalCommand command)
       throws IOException, InterruptedException {
     Map<String, String> environment = command.terminal().environment();
@@ -46,7 +47,7 @@ public record TemporalProgram(Path path, String server) {
     Path shipped = home.resolve("lib/temporal");
     Path cached = RenderTool.TEMPORAL.inCache(environment);
     Path folder = cached.resolveSibling("");
-    Path fetch = home.resolve("tools/temporal/fetch");
+    Path fetch = home.resolve("tools/programs/temporal/fetch");
     boolean fetchFailed = false;
     // conda-forge has it for no other platform.
     if ("Linux amd64".equals(System.getProperty("os.name") + " " + System.getProperty("os.arch"))
@@ -62,11 +63,9 @@ public record TemporalProgram(Path path, String server) {
               != 0;
     }
     List<Path> found =
-        Stream.of(
+        Stream.concat(
                 Stream.of(shipped, cached).filter(Files::isExecutable),
-                SearchPath.all(path, "temporal").stream(),
-                ofDemo(environment).stream())
-            .flatMap(programs -> programs)
+                SearchPath.all(path, "temporal").stream())
             .toList();
     if (found.isEmpty()) {
       throw new CliException(ExitCode.CANNOT_REACH, command.text("cli.server.no-temporal", PINNED));
@@ -77,37 +76,28 @@ public record TemporalProgram(Path path, String server) {
     return found;
   }
 
-  /** The copies in the Python environments that the demo has installed, the newest first. */
-  static List<Path> ofDemo(Map<String, String> environment) throws IOException {
-    Path cache = UserFolder.CACHE.in(environment).resolve("tools");
-    if (!Files.isDirectory(cache)) {
-      return List.of();
-    }
-    try (Stream<Path> tools = Files.list(cache)) {
-      return tools
-          .filter(tool -> tool.getFileName().toString().startsWith("python-"))
-          .filter(tool -> Files.exists(tool.resolve("complete")))
-          .map(tool -> tool.resolve("bin/temporal"))
-          .filter(Files::isExecutable)
-          .sorted(Comparator.comparing((Path copy) -> copy.toFile().lastModified()).reversed())
-          .toList();
-    }
-  }
-
   /**
-   * Chooses the first candidate with the recorded version, or with any if none is recorded.
+   * Chooses the first candidate with the recorded version, else the first with its substitute. If
+   * none is recorded, any version will do.
    *
    * @throws RunbookException with {@link RunbookError#TOOL_MISSING} if there is none
    */
   public static TemporalProgram choose(List<Path> candidates, Path database) {
     Optional<String> recorded = recorded(database);
+    List<TemporalProgram> substitutes = new ArrayList<>();
     List<String> others = new ArrayList<>();
     for (Path candidate : candidates) {
       Optional<String> server = serverOf(candidate);
       if (server.isPresent() && (recorded.isEmpty() || recorded.equals(server))) {
         return new TemporalProgram(candidate, server.get());
       }
+      if (server.isPresent() && recorded.map(SUBSTITUTES::get).equals(server)) {
+        substitutes.add(new TemporalProgram(candidate, server.get()));
+      }
       others.add(candidate + " (" + server.orElse("?") + ")");
+    }
+    if (!substitutes.isEmpty()) {
+      return substitutes.getFirst();
     }
     String found = String.join(", ", others);
     throw new RunbookException(

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,16 +41,18 @@ final class TemporalProgramTest {
   }
 
   @Test
-  void theCopyOfTheDemoIsFoundOnceItIsInstalledInFull() throws IOException {
-    Map<String, String> environment = Map.of("XDG_CACHE_HOME", folder.toString());
-    assertThat(TemporalProgram.ofDemo(environment)).isEmpty();
+  void thePinnedVersionOpensADatabaseOfAnEarlierDemoUnlessItsOwnVersionIsThere()
+      throws IOException {
+    Path database = Files.createFile(folder.resolve("temporal.db"));
+    Path own = program("1.32.0");
+    TemporalProgram.choose(List.of(own), database).recordFor(database);
+    Path pinned = program("1.31.0");
+    Path older = program("1.30.0");
 
-    Path bin = Files.createDirectories(folder.resolve("tasuki/tools/python-0123456789ab/bin"));
-    Path copy = Files.move(program("1.31.0"), bin.resolve("temporal"));
-    assertThat(TemporalProgram.ofDemo(environment)).isEmpty();
-
-    Files.createFile(bin.resolveSibling("complete"));
-    assertThat(TemporalProgram.ofDemo(environment)).containsExactly(copy);
+    assertThat(TemporalProgram.choose(List.of(pinned, own), database).path()).isEqualTo(own);
+    assertThat(TemporalProgram.choose(List.of(older, pinned), database).path()).isEqualTo(pinned);
+    assertThatThrownBy(() -> TemporalProgram.choose(List.of(older), database))
+        .hasMessageContainingAll("Server 1.32", "(1.30)");
   }
 
   @Test

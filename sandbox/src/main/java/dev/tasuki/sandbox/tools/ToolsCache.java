@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.tools;
 
+import dev.tasuki.configuration.installation.RenderTool;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.SearchPath;
@@ -16,10 +17,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * {@code ${XDG_CACHE_HOME:-~/.cache}/tasuki/tools}: a Python environment with moto and the Temporal
- * command line, at the versions and hashes of {@code tools/requirements.txt}, a Kubernetes control
- * plane, at those of {@code tools/kubernetes}, Helm, Prometheus, and the released version, at the
- * commits of {@code tools/released}. Fetching is idempotent and safe when two do it at once.
+ * Fetches or builds what {@code tools/programs} pins, into {@code
+ * ${XDG_CACHE_HOME:-~/.cache}/tasuki/tools}. Fetching is idempotent and safe when two do it at
+ * once.
  */
 public final class ToolsCache {
   /**
@@ -28,20 +28,8 @@ public final class ToolsCache {
    */
   public static final String SERVER = "TASUKI_TEMPORAL";
 
-  private static final String UNPACK =
-      """
-      set -e
-      mkdir -p "$1"
-      cd "$1"
-      rm -f "$2"_*.deb
-      apt-get download "$2"
-      dpkg -x "$2"_*.deb .
-      rm "$2"_*.deb
-      if [ "$2" = prometheus-alertmanager ]; then
-        # Debian compiles the folder of its templates in. This one is relative, and as long.
-        LC_ALL=C sed -i 's,/usr/share/prometheus/,.././share/prometheus/,g' "usr/bin/$2"
-      fi
-      """;
+  /** The folder of the checkout or the archive whose scripts fetch and build programs. */
+  static final String PROGRAMS = "tools/programs";
 
   private final Path home;
   private final Path requirements;
@@ -62,7 +50,7 @@ public final class ToolsCache {
   public ToolsCache(
       Path home, Map<String, String> environment, Consumer<String> progress, Locale language) {
     this.home = home;
-    this.requirements = home.resolve("tools").resolve("requirements.txt");
+    this.requirements = home.resolve(PROGRAMS).resolve("moto/requirements.txt");
     this.environment = Map.copyOf(environment);
     this.progress = progress;
     this.language = language;
@@ -75,20 +63,36 @@ public final class ToolsCache {
    * @throws RunbookException with {@link RunbookError#TOOL_MISSING} and what to do
    */
   public Tools fetch() {
-    Path bin =
+    Path python =
         cache
             .of("python", List.of(requirements), ready -> install(requirements, ready))
-            .resolve("bin");
+            .resolve("bin/python");
     Optional<Path> onPath = onPath("temporal");
     onPath.ifPresent(path -> progress.accept(Text.of("tools.temporal.found", path).in(language)));
-    Path temporal = onPath.orElse(bin.resolve("temporal"));
+    Path temporal = onPath.orElseGet(this::fetchPinnedTemporal);
     boolean postgresql = environment.getOrDefault(SERVER, "").equals("postgresql");
-    return new Tools(postgresql ? onPostgresql(temporal) : temporal, bin.resolve("python"));
+    return new Tools(postgresql ? onPostgresql(temporal) : temporal, python);
+  }
+
+  /**
+   * The Temporal that {@code tasuki run} and {@code tasuki server} use too, from conda-forge or
+   * from its makers.
+   *
+   * @throws RunbookException with {@link RunbookError#TOOL_MISSING} and what to do
+   */
+  public Path fetchPinnedTemporal() {
+    Path program = RenderTool.TEMPORAL.inCache(environment);
+    if (!Files.isExecutable(program)) {
+      RenderToolFetch fetch =
+          new RenderToolFetch(home, environment, line -> progress.accept(line.in(language)));
+      cache.locked("temporal", () -> fetch.into(List.of(RenderTool.TEMPORAL), Optional.empty()));
+    }
+    return program;
   }
 
   /** The same command, whose development server is the released one on PostgreSQL. */
   private Path onPostgresql(Path temporal) {
-    Path sources = home.resolve("tools").resolve("temporal");
+    Path sources = home.resolve(PROGRAMS).resolve("temporal");
     Path build = sources.resolve("build");
     List<Path> pins =
         List.of(
@@ -96,7 +100,7 @@ public final class ToolsCache {
             sources.resolve("temporal"),
             sources.resolve("go.mod"),
             sources.resolve("go.sum"),
-            requirements);
+            sources.resolve("fetch"));
     return cache
         .of(
             "temporal",
@@ -140,10 +144,11 @@ public final class ToolsCache {
     if (promtool.isPresent() && prometheus.isPresent()) {
       return new PrometheusPrograms(prometheus.get(), promtool.get());
     }
-    if (onPath("apt-get").isEmpty() || onPath("dpkg").isEmpty()) {
+    if (onPath("apt-get").isEmpty()) {
       throw Missing.because(Text.of("tools.prometheus"));
     }
-    return PrometheusPrograms.in(programsOfPackage("prometheus"));
+    return PrometheusPrograms.in(
+        fetchedByScript("prometheus", "Prometheus").resolve("packages/usr/bin"));
   }
 
   /** Alertmanager, found as {@link #fetchPrometheus} finds Prometheus. Run it in its own folder. */
@@ -151,21 +156,12 @@ public final class ToolsCache {
     String debian = "prometheus-alertmanager";
     return onPath("alertmanager")
         .or(() -> onPath(debian))
-        .orElseGet(() -> programsOfPackage(debian).resolve(debian));
+        .orElseGet(() -> fetchAlertmanagerPackage().resolve(debian));
   }
 
-  /** The folder with the programs of a Debian package. */
-  public Path programsOfPackage(String name) {
-    return cache.of(name, List.of(), ready -> unpack(name, ready)).resolve("usr").resolve("bin");
-  }
-
-  private void unpack(String name, Path ready) throws IOException {
-    progress.accept(Text.of("tools." + name + ".fetching", ready).in(language));
-    Command.run(
-        List.of("sh", "-c", UNPACK, "sh", ready.toString(), name),
-        Map.of(),
-        Text.of("try.debian", name),
-        _ -> {});
+  /** The folder with the programs of Debian's Alertmanager. */
+  public Path fetchAlertmanagerPackage() {
+    return fetchedByScript("alertmanager", "Alertmanager").resolve("packages/usr/bin");
   }
 
   /**
@@ -179,7 +175,7 @@ public final class ToolsCache {
   }
 
   /**
-   * The folder that {@code tools/nodes/fetch} fills for a cluster with real nodes.
+   * The folder that {@code tools/programs/nodes/fetch} fills for a cluster with real nodes.
    *
    * @throws RunbookException with {@link RunbookError#TOOL_MISSING} and what to do
    */
@@ -188,11 +184,11 @@ public final class ToolsCache {
   }
 
   /**
-   * The folder that a script below {@code tools} fills. It is filled again when the script or one
-   * of the pinned files beside it changes.
+   * The folder that a script below {@code tools/programs} fills. It is filled again when the script
+   * or one of the pinned files beside it changes.
    */
   public Path builtByScript(String name, String script, List<String> pinned, String... arguments) {
-    Path build = home.resolve("tools").resolve(script);
+    Path build = home.resolve(PROGRAMS).resolve(script);
     Map<String, String> variables = new HashMap<>(environment);
     variables.put("JAVA_HOME", System.getProperty("java.home"));
     return cache.of(
@@ -207,9 +203,9 @@ public final class ToolsCache {
                 progress));
   }
 
-  /** A Python environment with the packages of {@code tools/NAME/requirements.txt}. */
+  /** A Python environment with the packages of {@code tools/programs/NAME/requirements.txt}. */
   public Path pythonWith(String name) {
-    return pythonWith(name, home.resolve("tools").resolve(name).resolve("requirements.txt"));
+    return pythonWith(name, home.resolve(PROGRAMS).resolve(name).resolve("requirements.txt"));
   }
 
   /** A Python environment with the packages that a file pins by their hashes. */
@@ -217,18 +213,20 @@ public final class ToolsCache {
     return cache.of(name, List.of(pinned), ready -> install(pinned, ready));
   }
 
-  /** The folder that {@code tools/NAME/fetch} fills. */
+  /** The folder that {@code tools/programs/NAME/fetch} fills. */
   public Path fetchedByScript(String name, String title) {
-    Path fetch = home.resolve("tools").resolve(name).resolve("fetch");
+    Path fetch = home.resolve(PROGRAMS).resolve(name).resolve("fetch");
     return cache.of(
         name,
         List.of(fetch),
-        ready ->
-            Command.run(
-                List.of(fetch.toString(), ready.toString()),
-                environment,
-                Text.of("try.fetch", title),
-                progress));
+        ready -> {
+          progress.accept(Text.of("tools.program.fetching", title, ready).in(language));
+          Command.run(
+              List.of(fetch.toString(), ready.toString()),
+              environment,
+              Text.of("try.fetch", title),
+              progress);
+        });
   }
 
   private void install(Path pinned, Path ready) throws IOException {
