@@ -80,7 +80,7 @@ final class AuditCommandsTest {
             IncidentEntry.Kind.RUN_JOINED,
             "taro",
             "drain:prod-a:a",
-            Text.literal("Drain"));
+            Text.unkeyed("Drain"));
     try (Journal journal = open()) {
       journal.append(
           List.of(

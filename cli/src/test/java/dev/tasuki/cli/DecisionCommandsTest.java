@@ -56,7 +56,7 @@ class DecisionCommandsTest {
             new OpenForm(
                 "pick",
                 3,
-                Text.literal("Which?"),
+                Text.unkeyed("Which?"),
                 List.of("@sre"),
                 List.of(),
                 List.of("off", "shut"),
@@ -112,9 +112,9 @@ class DecisionCommandsTest {
             "urn:x",
             "changed",
             409,
-            Text.literal("the question has changed"),
+            Text.unkeyed("the question has changed"),
             "TSK315",
-            List.of(Text.literal("drain: pods 7 → 9"))));
+            List.of(Text.unkeyed("drain: pods 7 → 9"))));
     CommandRun run = starter.run("approve", "7f3a", "--digest", "deadbeef");
     assertThat(run.code).isEqualTo(1);
     assertThat(run.err)

@@ -53,7 +53,7 @@ class PlanAndStartTest {
                     Optional.empty(),
                     Optional.of("Drain n1?"),
                     Optional.empty(),
-                    Optional.of(Text.literal("They run elsewhere.")),
+                    Optional.of(Text.unkeyed("They run elsewhere.")),
                     Optional.empty(),
                     List.of(),
                     List.of(),

@@ -152,7 +152,7 @@ class ServerCommandsTest {
     starter.answer(
         "GET /api/v1/runs/nope",
         404,
-        new ApiProblem("urn:x", "t", 404, Text.literal("no run \"nope\""), "TSK304", List.of()));
+        new ApiProblem("urn:x", "t", 404, Text.unkeyed("no run \"nope\""), "TSK304", List.of()));
     CommandRun run = starter.run("show", "nope");
     assertThat(run.err).isEqualTo("tasuki: TSK304: no run \"nope\"\n");
     assertThat(run.code).isEqualTo(2);

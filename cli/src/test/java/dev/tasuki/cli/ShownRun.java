@@ -98,7 +98,7 @@ public final class ShownRun {
                 new HeldStep(
                     "drain",
                     3,
-                    Text.literal("a budget"),
+                    Text.unkeyed("a budget"),
                     "TSK412",
                     false,
                     List.of(WayOn.RETRY, WayOn.DONE),
@@ -131,7 +131,7 @@ public final class ShownRun {
                 false,
                 Optional.empty()),
             new RunProgress(
-                state, Optional.empty(), Text.EMPTY, Text.literal("now"), List.of(), List.of()),
+                state, Optional.empty(), Text.EMPTY, Text.unkeyed("now"), List.of(), List.of()),
             new OpenItems(requests, held, List.of(), List.of()),
             changes,
             List.of(steps),

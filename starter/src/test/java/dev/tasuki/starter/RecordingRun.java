@@ -227,7 +227,7 @@ public final class RecordingRun implements DynamicWorkflow {
               RunState.WAITING,
               Optional.empty(),
               Text.EMPTY,
-              Text.literal(now),
+              Text.unkeyed(now),
               List.of(),
               List.of()),
           new OpenItems(List.of(request), List.of(), List.of(), List.of()),

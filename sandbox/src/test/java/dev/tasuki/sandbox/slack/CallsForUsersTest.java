@@ -204,7 +204,8 @@ class CallsForUsersTest {
   void aQuestionWhosePremiseIsGoneClosesWithTheReason() throws Exception {
     SortedMap<String, Object> ended =
         Json.tree(Views.view(now, "", RunState.NO_ACTION, StepState.SKIPPED, List.of()));
-    ended.put("now", "no-action: There is nothing left to do: n1 is Ready again.");
+    Text result = Text.of("now.ended", "no-action", "There is nothing left to do: n1 is Ready again.");
+ended.putAll(Map.of("now", result.english(), "nowText", result));
 
     assertThat(closed(Json.read(Json.write(ended), RunView.class)))
         .contains("Closed · ", "*Result:* There is nothing left to do: n1 is Ready again.");
@@ -245,8 +246,8 @@ class CallsForUsersTest {
             Risk.DISRUPTIVE,
             input,
             new TreeMap<>(),
-            effects.stream().map(Text::literal).toList(),
-            Text.literal("uncordon"),
+            effects.stream().map(Text::unkeyed).toList(),
+            Text.unkeyed("uncordon"),
             Fidelity.FULL);
     RunView view = Views.asking(now, "Replace n1?", 1);
     view =
@@ -287,7 +288,7 @@ class CallsForUsersTest {
                         Map.of("weights", Map.of(), "zones", List.of("a".repeat(90), "b"))))),
             new TreeMap<>(),
             List.of(calls),
-            Text.literal("none"),
+            Text.unkeyed("none"),
             Fidelity.NONE);
     try (SlackFixture fixture = new SlackFixture()) {
       fixture.announce(

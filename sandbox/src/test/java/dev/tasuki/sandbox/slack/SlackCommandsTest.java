@@ -104,7 +104,7 @@ final class SlackCommandsTest {
   void aLongLoopIsShownAsCountsAndIsRunAgainOnlyFromAWindow() throws Exception {
     ItemGroup failed =
         new ItemGroup(
-            ItemState.FAILED, 4, "hosts.3", List.of("web-3"), Text.literal("<!channel> is full"));
+            ItemState.FAILED, 4, "hosts.3", List.of("web-3"), Text.unkeyed("<!channel> is full"));
     LoopView loop =
         new LoopView(
             "hosts",

@@ -123,8 +123,8 @@ public final class Views {
                     Risk.DISRUPTIVE,
                     new TreeMap<>(Map.of("node", ask)),
                     new TreeMap<>(Map.of("uid", "7d0a")),
-                    List.of(Text.literal("evicts 7 pods " + ask)),
-                    Text.literal("uncordon"),
+                    List.of(Text.unkeyed("evicts 7 pods " + ask)),
+                    Text.unkeyed("uncordon"),
                     Fidelity.FULL))
             .toList();
     return question(asked, ask, planned);
@@ -141,7 +141,7 @@ public final class Views {
         new HeldStep(
             "replace/drain",
             1,
-            Text.literal("the pods web-1 and web-2 could not be evicted"),
+            Text.unkeyed("the pods web-1 and web-2 could not be evicted"),
             "TSK402",
             unknown,
             List.of(WayOn.RETRY, WayOn.SKIP, WayOn.ABORT),
@@ -151,11 +151,11 @@ public final class Views {
             List.of(),
             List.of(),
             false);
-    return with(started, RunState.HELD, "held", List.of(held), List.of());
+    return with(started, RunState.HELD, Text.literal("held"), List.of(held), List.of());
   }
 
   static RunView paused(Instant started) {
-    String now = "paused: everything is paused by bob: 決済障害. To go on: tasuki resume --all";
+    Text now = Text.of("paused.now", Text.of("pause.how-to-resume", "everything is paused by bob: 決済障害", "tasuki resume --all"));
     return with(started, RunState.PAUSED, now, List.of(), List.of());
   }
 
@@ -164,19 +164,19 @@ public final class Views {
         new OpenForm(
             "cause",
             1,
-            Text.literal("What broke the node?"),
+            Text.unkeyed("What broke the node?"),
             List.of("@leads"),
             List.of(),
             List.of(),
             started,
             Optional.empty());
-    return with(started, RunState.WAITING, "waits", List.of(), List.of(form));
+    return with(started, RunState.WAITING, Text.literal("waits"), List.of(), List.of(form));
   }
 
   private static RunView with(
-      Instant started, RunState state, String now, List<HeldStep> held, List<OpenForm> forms) {
+      Instant started, RunState state, Text now, List<HeldStep> held, List<OpenForm> forms) {
     SortedMap<String, Object> json = Json.tree(view(started, "", state, StepState.HELD, List.of()));
-    json.putAll(Map.of("now", now, "held", held, "forms", forms));
+    json.putAll(Map.of("now", now.english(), "nowText", now, "held", held, "forms", forms));
     return Json.convert(json, RunView.class);
   }
 
@@ -191,8 +191,8 @@ public final class Views {
                     Risk.ofWord(risk),
                     new TreeMap<>(),
                     new TreeMap<>(),
-                    List.of(Text.literal("effect of " + risk)),
-                    Text.literal("none"),
+                    List.of(Text.unkeyed("effect of " + risk)),
+                    Text.unkeyed("none"),
                     Fidelity.FULL))
             .toList();
     return question(asked, "Go?", steps);
@@ -226,8 +226,8 @@ public final class Views {
         new RunProgress(
             state,
             Optional.empty(),
-            Text.literal(wrong),
-            Text.literal("asks for approval"),
+            Text.unkeyed(wrong),
+            Text.unkeyed("asks for approval"),
             List.of(),
             List.of()),
         new OpenItems(requests, List.of(), List.of(), List.of()),

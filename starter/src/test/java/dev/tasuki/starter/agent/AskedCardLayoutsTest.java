@@ -119,7 +119,7 @@ final class AskedCardLayoutsTest {
       new OpenForm(
           "form-id",
           1,
-          Text.literal("Which nodes?"),
+          Text.unkeyed("Which nodes?"),
           List.of("@network"),
           List.of(),
           List.of(),
@@ -129,7 +129,7 @@ final class AskedCardLayoutsTest {
       new HeldStep(
           "held-id",
           1,
-          Text.literal("the answer was lost"),
+          Text.unkeyed("the answer was lost"),
           "TSK408",
           true,
           List.of(WayOn.RETRY),
@@ -148,8 +148,8 @@ final class AskedCardLayoutsTest {
         Risk.ofWord(risk),
         new TreeMap<>(),
         new TreeMap<>(),
-        List.of(Text.literal(effect)),
-        Text.literal(undo),
+        List.of(Text.unkeyed(effect)),
+        Text.unkeyed(undo),
         Fidelity.FULL);
   }
 
@@ -206,7 +206,7 @@ final class AskedCardLayoutsTest {
             new TreeMap<>(),
             new TreeMap<>(),
             effects,
-            Text.literal("uncordon"),
+            Text.unkeyed("uncordon"),
             Fidelity.FULL);
     RunView run = waitingFor("questions", REQUEST.covering(List.of(drain), List.of(), List.of()));
 
@@ -379,8 +379,8 @@ final class AskedCardLayoutsTest {
                             "deploy (sudo root)",
                             "details",
                             "directory: /srv")),
-                    List.of(Text.literal("runs a script")),
-                    Text.literal("none"),
+                    List.of(Text.unkeyed("runs a script")),
+                    Text.unkeyed("none"),
                     Fidelity.NONE))
             .toList();
     BoundPart file = BoundPart.named(BoundPart.FILE, "hosts:pay", "none");

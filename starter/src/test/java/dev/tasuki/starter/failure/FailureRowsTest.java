@@ -116,7 +116,7 @@ class FailureRowsTest {
                 false,
                 Optional.empty()),
             new RunProgress(
-                state, run.ended(), Text.EMPTY, Text.literal("Looked."), List.of(), List.of()),
+                state, run.ended(), Text.EMPTY, Text.unkeyed("Looked."), List.of(), List.of()),
             OpenItems.NONE,
             List.of(),
             List.of(),

@@ -99,7 +99,7 @@ final class RunViewersTest {
   @Test
   void whatTheHolderOfALockWaitsForNamesNoHiddenRun() {
     Standing holder =
-        new Standing(OWN, "node-replace", Instant.EPOCH, Text.literal("held by " + OTHER));
+        new Standing(OWN, "node-replace", Instant.EPOCH, Text.unkeyed("held by " + OTHER));
     LockSummary lock =
         new LockSummary("prod-a/n1", Optional.of(holder), List.of(), List.of(), Optional.empty());
     assertThat(viewers.locks(DAI, List.of(lock)).getFirst().holder())
@@ -134,7 +134,7 @@ final class RunViewersTest {
                 RunState.WAITING,
                 Optional.empty(),
                 Text.EMPTY,
-                Text.literal("held by " + OTHER),
+                Text.unkeyed("held by " + OTHER),
                 List.of(),
                 List.of()),
             new OpenItems(List.of(), List.of(), List.of(), List.of(lock)),

@@ -80,21 +80,6 @@ final class TemporalFailuresTest {
         .containsExactly("現在の承認依頼とは別の内容に対する判断です", "変更前: " + value);
   }
 
-  @Test
-  void theValuesThatAnOlderWorkerComparesStayAsTheyAre() {
-    assertThat(lines("changed\nwas: Denied.\nis: a = \"x, is y\""))
-        .extracting(line -> line.in(Locale.JAPANESE))
-        .containsExactly("changed", "変更前: Denied.", "変更後: a = \"x, is y\"");
-  }
-
-  @Test
-  void theFieldsThatAnOlderWorkerRefusesAreKnown() {
-    assertThat(lines("field a is missing\n- field b is \"x\"\n- item 1 is not ticked: c"))
-        .extracting(line -> RefusalLines.field(line).orElse(""))
-        .containsExactly("a", "b", "");
-    assertThat(RefusalLines.field(lines("field a is missing").getFirst())).contains("a");
-  }
-
   private static List<Text> lines(String english, Object... details) {
     String code = RunbookError.QUESTION_CHANGED.id();
     Throwable failure =

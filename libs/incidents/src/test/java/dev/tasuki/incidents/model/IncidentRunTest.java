@@ -22,7 +22,7 @@ class IncidentRunTest {
         Instant.EPOCH,
         Optional.empty(),
         "done",
-        Text.literal(now),
+        Text.unkeyed(now),
         List.of(),
         List.of(),
         List.of(),

@@ -116,7 +116,7 @@ public final class SimulatedNight {
         minute(changed - 5),
         Optional.of(minute(changed + 2)),
         state,
-        Text.literal(state + ": It is over."),
+        Text.unkeyed(state + ": It is over."),
         List.of(),
         List.of(
             new RunChange(
@@ -146,7 +146,7 @@ public final class SimulatedNight {
 
   public SimulatedNight at(int minutes, Kind kind, String by, String subject, String text) {
     log.add(
-        new IncidentEntry(log.size() + 1, minute(minutes), kind, by, subject, Text.literal(text)));
+        new IncidentEntry(log.size() + 1, minute(minutes), kind, by, subject, Text.unkeyed(text)));
     return this;
   }
 

@@ -80,11 +80,11 @@ class FinishedDiagnosisTest {
 
   @Test
   void aLongFindingIsShownToItsEnd() {
-    String finding = "done: " + "A pod fails. ".repeat(70) + "Check its log.";
+    Text finding = Text.of("now.ended", "done", "A pod fails. ".repeat(70) + "Check its log.");
     SortedMap<String, Object> json = Json.tree(diagnosis(RunState.DONE, Map.of()));
-    json.put("now", finding);
-    json.remove("nowText");
-    assertThat(text(Json.convert(json, RunView.class), Locale.ENGLISH)).contains(finding);
+    json.remove("now");
+json.put("nowText", finding);
+    assertThat(text(Json.convert(json, RunView.class), Locale.ENGLISH)).contains(finding.english());
   }
 
   @ParameterizedTest
@@ -140,8 +140,8 @@ class FinishedDiagnosisTest {
             Optional.empty());
     SortedMap<String, Object> json =
         Json.tree(diagnosis(RunState.DONE, Map.of("finding", finding, "fix", "Roll back api")));
-    json.put("now", "done: " + paragraph.english());
-    json.remove("nowText");
+    json.remove("now");
+json.put("nowText", Text.of("now.ended", "done", paragraph));
     RunView view = Json.convert(json, RunView.class);
 
     assertThat(text(view, Locale.ENGLISH))

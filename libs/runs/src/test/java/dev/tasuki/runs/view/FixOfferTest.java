@@ -73,7 +73,7 @@ final class FixOfferTest {
         new TreeMap<>(),
         new TreeMap<>(),
         List.of(),
-        Text.literal(undo),
+        Text.unkeyed(undo),
         Fidelity.FULL);
   }
 

@@ -124,10 +124,10 @@ class RunCardTest {
   }
 
   @Test
-  void whatAnEarlierReleaseStoredAsWrongNamesItsStepToo() {
+  void whatAnEarlierReleaseStoredAsWrongIsShownAsItIs() {
     RunView run = run(RunState.HELD, "drain", "Drain n1", "wrong", "drain: never started");
 
-    assertThat(RunCard.of(run, Locale.ENGLISH).wrong()).isEqualTo("Drain n1: never started");
+    assertThat(RunCard.of(run, Locale.ENGLISH).wrong()).isEqualTo("drain: never started");
   }
 
   @ParameterizedTest

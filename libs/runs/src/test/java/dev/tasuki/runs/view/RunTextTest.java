@@ -27,6 +27,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -77,8 +78,12 @@ class RunTextTest {
   }
 
   private static RunView stopped(RunState state, String now, HeldStep... held) {
+return stopped(state, Text.literal(now), held);
+}
+
+private static RunView stopped(RunState state, Text now, HeldStep... held) {
     SortedMap<String, Object> json = Json.tree(view("", state));
-    json.put("now", now);
+    json.putAll(Map.of("now", now.english(), "nowText", now));
     json.put("held", List.of(held));
     json.put("questions", List.of());
     return Json.convert(json, RunView.class);
@@ -88,7 +93,7 @@ class RunTextTest {
     return new HeldStep(
         "drain",
         1,
-        Text.literal("frozen"),
+        Text.unkeyed("frozen"),
         "TSK431",
         false,
         List.of(ways),
@@ -102,8 +107,7 @@ class RunTextTest {
 
   @Test
   void whatIsPausedIsResumedByTheCommandThatThePauseNamesAndNotByOneInItsReason() {
-    String now =
-        "paused: target prod-a is paused by ken since 2026: tasuki resume --all is no good. To go on: tasuki resume --target prod-a";
+    Text now = Text.of("paused.now", Text.of("pause.how-to-resume", "target prod-a is paused by ken since 2026: tasuki resume --all is no good", "tasuki resume --target prod-a"));
     assertThat(english(ZoneOffset.UTC).render(stopped(RunState.PAUSED, now), NOW))
         .contains("Next       ./tasuki resume --target prod-a\n")
         .contains("a person who resumes");
@@ -134,7 +138,7 @@ class RunTextTest {
         new HeldStep(
             "drain",
             1,
-            Text.literal("frozen"),
+            Text.unkeyed("frozen"),
             "TSK431",
             unknown,
             ways,
@@ -250,7 +254,7 @@ class RunTextTest {
             new OpenForm(
                 "pick",
                 1,
-                Text.literal("Which nodes?\n" + "Read on.\n".repeat(100) + "  Never n3."),
+                Text.unkeyed("Which nodes?\n" + "Read on.\n".repeat(100) + "  Never n3."),
                 List.of("@sre"),
                 List.of(
                     new AskedField(
@@ -330,7 +334,7 @@ class RunTextTest {
       delimiter = '|',
       value = {"en|[changed, not verified]", "ja|[変更済み・効果未確認]"})
   void aChangeThatIsNotVerifiedIsNotShownAsSuccess(String language, String state) {
-    SortedMap<String, Object> json = Json.tree(stopped(RunState.DONE, "done: It runs."));
+    SortedMap<String, Object> json = Json.tree(stopped(RunState.DONE, Text.of("now.ended", "done", "It runs.")));
     json.put("verified", false);
     RunText text = new RunText(new RunText.Style(Locale.of(language), true, ZoneOffset.UTC));
 

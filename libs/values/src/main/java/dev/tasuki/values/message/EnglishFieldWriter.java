@@ -45,7 +45,7 @@ final class EnglishFieldWriter extends BeanPropertyWriter {
       if (!onlyEnglish) {
         provider.defaultSerializeField(getName(), value, json);
       }
-    } else if (onlyEnglish ? !isLeftOut(texts) : needsEnglish(texts, provider)) {
+    } else if (onlyEnglish ? !isLeftOut(value) : needsEnglish(texts, provider)) {
       provider.defaultSerializeField(
           getName(),
           value instanceof List<?> ? Text.inEnglish(texts) : texts.getFirst().english(),
@@ -53,9 +53,14 @@ final class EnglishFieldWriter extends BeanPropertyWriter {
     }
   }
 
-  /** Jackson marks an optional in this way, and a list that is not written while it is empty. */
-  private boolean isLeftOut(List<Text> texts) {
-    return texts.isEmpty() && MARKER_FOR_EMPTY.equals(_suppressableValue);
+  /** Follows the {@code @JsonInclude} of the field or of its class. */
+  private boolean isLeftOut(Object value) {
+    if (Optional.empty().equals(value)) {
+      return true;
+    }
+    return MARKER_FOR_EMPTY.equals(_suppressableValue)
+        ? List.of().equals(value) || Text.EMPTY.equals(value)
+        : _suppressableValue != null && _suppressableValue.equals(value);
   }
 
   private boolean needsEnglish(List<Text> texts, SerializerProvider provider) {

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.json.LeavesOutEmpty;
 import dev.tasuki.values.json.PackedJson;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,10 @@ class WithEnglishTest {
   record Failed(@WithEnglish("why") Text whyText) implements Outcome {}
 
   record View(String id, @JsonUnwrapped Held held, Outcome outcome) {}
+
+  @LeavesOutEmpty
+  record Brief(
+      @WithEnglish("lines") List<Text> lineTexts, @WithEnglish("flaw") Optional<Text> flawText) {}
 
   record Counted(int count) {
     public boolean isMany() {
@@ -74,6 +79,14 @@ class WithEnglishTest {
     assertThat(Json.read("{\"why\":null}", Held.class)).isEqualTo(held);
     assertIsReadAgain(held);
     assertIsReadAgain(new Held(Text.EMPTY, List.of(Text.EMPTY), Optional.of(Text.EMPTY)));
+  }
+
+  @Test
+  void aRecordThatLeavesOutWhatIsEmptyLeavesOutItsEnglishToo() {
+    Brief brief = new Brief(List.of(), Optional.empty());
+
+    assertThat(Json.write(brief)).isEqualTo("{}");
+    assertIsReadAgain(brief);
   }
 
   @Test

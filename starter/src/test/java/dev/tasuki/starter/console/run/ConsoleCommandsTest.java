@@ -71,7 +71,7 @@ final class ConsoleCommandsTest {
                 new HeldStep(
                     "drain",
                     1,
-                    Text.literal("Refused"),
+                    Text.unkeyed("Refused"),
                     "",
                     false,
                     ways,
@@ -85,7 +85,7 @@ final class ConsoleCommandsTest {
                 new OpenForm(
                     "ask",
                     1,
-                    Text.literal("How many?"),
+                    Text.unkeyed("How many?"),
                     SRE,
                     List.of(),
                     List.of(),

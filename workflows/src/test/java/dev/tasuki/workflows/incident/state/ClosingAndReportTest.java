@@ -68,7 +68,7 @@ final class ClosingAndReportTest {
         START,
         Optional.of(START).filter(_ -> state.ended()),
         state.word(),
-        Text.literal(state.word() + ": all is said"),
+        Text.unkeyed(state.word() + ": all is said"),
         waits,
         List.of(changes),
         answers,
@@ -100,7 +100,7 @@ final class ClosingAndReportTest {
   void whatARunSaysStandsInTheLogOnceAndInOrder() {
     IncidentRun.Asked gate =
         new IncidentRun.Asked(
-            "gate", "drain", 1, "sha256:1", Text.literal("Drain n1?"), List.of("@sre"), START);
+            "gate", "drain", 1, "sha256:1", Text.unkeyed("Drain n1?"), List.of("@sre"), START);
     GivenAnswer yes =
         new GivenAnswer(
             "drain", 1, "approve", "hanako", START.plusSeconds(1), "go", new TreeMap<>(), true);

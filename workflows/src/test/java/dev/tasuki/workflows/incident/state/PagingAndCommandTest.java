@@ -337,7 +337,7 @@ final class PagingAndCommandTest {
     machine.told(
         first,
         new IncidentTold(
-            List.of(), List.of(Text.literal("@dba is throttled")), Optional.empty(), true),
+            List.of(), List.of(Text.unkeyed("@dba is throttled")), Optional.empty(), true),
         incident.now);
     assertThat(incident.log()).anyMatch(line -> line.contains("@dba is throttled"));
     incident.down.clear();

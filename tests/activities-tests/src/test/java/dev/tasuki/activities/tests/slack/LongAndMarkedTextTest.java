@@ -69,8 +69,8 @@ class LongAndMarkedTextTest {
         Risk.ofWord(risk),
         new TreeMap<>(),
         new TreeMap<>(),
-        List.of(Text.literal(effect)),
-        Text.literal(undo),
+        List.of(Text.unkeyed(effect)),
+        Text.unkeyed(undo),
         Fidelity.FULL);
   }
 
@@ -123,8 +123,8 @@ class LongAndMarkedTextTest {
             Risk.DISRUPTIVE,
             inputs,
             new TreeMap<>(),
-            effects.stream().map(Text::literal).toList(),
-            Text.literal(sign.repeat(5_000)),
+            effects.stream().map(Text::unkeyed).toList(),
+            Text.unkeyed(sign.repeat(5_000)),
             Fidelity.FULL);
     try (SlackFixture fixture = new SlackFixture()) {
       fixture.announce(
@@ -145,8 +145,8 @@ class LongAndMarkedTextTest {
         Risk.ofWord(risk),
         new TreeMap<>(),
         new TreeMap<>(),
-        Stream.of(effects).map(Text::literal).toList(),
-        Text.literal("none"),
+        Stream.of(effects).map(Text::unkeyed).toList(),
+        Text.unkeyed("none"),
         Fidelity.FULL);
   }
 
