@@ -135,7 +135,7 @@ public final class Interpreter {
 
   /** Whether the run is waiting for a child run, which can take arbitrarily long. */
   public boolean awaitsChildren() {
-    return run.memory.pending.has(Purpose.CHILD);
+    return run.memory.awaitsChild();
   }
 
   private boolean advance(Node node) {

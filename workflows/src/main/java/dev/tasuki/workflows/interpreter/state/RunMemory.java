@@ -280,6 +280,10 @@ public final class RunMemory {
     return semantics >= change.since();
   }
 
+  public boolean awaitsChild() {
+    return pending.has(Purpose.CHILD);
+  }
+
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
   @JsonFields
   public static final class Undoable {

@@ -5,7 +5,6 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.RunLock;
-import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import io.temporal.workflow.Workflow;
@@ -70,7 +69,7 @@ public final class WaitingMemo {
       return;
     }
     // Only the lock knows whether a child run shares it.
-    List<String> unshared = memory.pending.has(Purpose.CHILD) ? List.of() : held;
+    List<String> unshared = memory.awaitsChild() ? List.of() : held;
     // Lines are compared before they are shortened, so that a replay depends on no wording.
     RunLine now = RunLine.of(view.progress().nowText(), unshared);
     if (!line.equals(Optional.of(now))) {
