@@ -1,4 +1,4 @@
-@import dev.tasuki.record.Target
+@import dev.tasuki.runs.start.Target
 @import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.alert.AlertsPage

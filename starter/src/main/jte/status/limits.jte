@@ -1,5 +1,5 @@
+@import dev.tasuki.runs.start.Target
 @import dev.tasuki.runs.view.parts.RunLock
-@import dev.tasuki.record.Target
 @import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.status.StatusPage

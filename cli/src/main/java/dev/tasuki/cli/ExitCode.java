@@ -1,7 +1,7 @@
 package dev.tasuki.cli;
 
 import dev.tasuki.configuration.installation.InternalErrors;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import java.util.stream.Stream;
 
 /** The exit codes of the CLI, on which scripts may rely. */

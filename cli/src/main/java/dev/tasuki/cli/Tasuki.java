@@ -4,8 +4,8 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIS
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING;
 
 import dev.tasuki.configuration.installation.InternalErrors;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.TerminalLanguage;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartAnswer;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.pinned.AppliedSetting;
 import dev.tasuki.runbook.pinned.SettingScope;
 import dev.tasuki.runbook.plan.PlannedStep;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.tasuki.cli;
 
 import dev.tasuki.protocol.api.Links;
 import dev.tasuki.protocol.api.RunPage;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;

@@ -118,7 +118,7 @@ public final class Sandbox implements AutoCloseable {
   /**
    * Starts everything but worker and starter, so that a caller may choose their order.
    *
-   * @throws dev.tasuki.problem.RunbookException when something that is needed is missing
+   * @throws dev.tasuki.values.error.RunbookException when something that is needed is missing
    */
   public static Sandbox prepare(SandboxOptions options) {
     return prepare(options, SandboxHost.NONE);
@@ -199,7 +199,7 @@ public final class Sandbox implements AutoCloseable {
    * Restarts a worker or a starter that has crashed, and reports that as progress. Call it
    * regularly while the sandbox is left to a user.
    *
-   * @throws dev.tasuki.problem.RunbookException when Temporal or another server has crashed
+   * @throws dev.tasuki.values.error.RunbookException when Temporal or another server has crashed
    */
   public void supervise() {
     supervisor.check();

@@ -1,12 +1,12 @@
 package dev.tasuki.sandbox;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.Await;
 import dev.tasuki.processes.Http;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;

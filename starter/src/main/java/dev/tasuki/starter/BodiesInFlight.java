@@ -1,8 +1,8 @@
 package dev.tasuki.starter;
 
 import com.google.common.collect.Maps;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.micronaut.core.order.Ordered;
 import io.micronaut.http.HttpMethod;

@@ -44,8 +44,8 @@ public final class StarterServer implements AutoCloseable {
   /**
    * Starts to listen. Temporal need not be there.
    *
-   * @throws dev.tasuki.problem.RunbookException {@code KEY_UNUSABLE}, {@code SECRET_UNRESOLVED}
-   *     when it has no key to sign with
+   * @throws dev.tasuki.values.error.RunbookException {@code KEY_UNUSABLE}, {@code
+   *     SECRET_UNRESOLVED} when it has no key to sign with
    * @throws RuntimeException when a port cannot be had; nothing is left running then
    */
   public static StarterServer start(

@@ -1,6 +1,5 @@
 package dev.tasuki.starter;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.client.CallbackWorkflow;
 import dev.tasuki.starter.client.Callbacks;
 import dev.tasuki.starter.delayed.DelayedStartWorkflow;
@@ -18,6 +17,7 @@ import dev.tasuki.starter.schedule.ScheduleLogWorkflow;
 import dev.tasuki.starter.schedule.ScheduleNotices;
 import dev.tasuki.starter.schedule.ScheduleWatch;
 import dev.tasuki.starter.schedule.ScheduleWorkflow;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.workflows.history.HistoryProtection;
 import dev.tasuki.workflows.run.TaskQueues;
 import io.grpc.StatusRuntimeException;

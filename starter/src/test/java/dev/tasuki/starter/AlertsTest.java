@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.Ports;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.workflows.run.RunOperations;
 import dev.tasuki.workflows.run.RunTags;

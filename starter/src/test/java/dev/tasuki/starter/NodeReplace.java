@@ -1,8 +1,6 @@
 package dev.tasuki.starter;
 
 import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Parameter;
@@ -15,6 +13,8 @@ import dev.tasuki.runbook.trigger.TriggerMatcher;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.SourceState;
 import dev.tasuki.starter.library.StartableRunbook;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -4,11 +4,11 @@ import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
 import com.google.common.util.concurrent.UncheckedExecutionException;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.RunbookTestCase;
 import dev.tasuki.runbook.testing.StepPaths;
 import dev.tasuki.testrunner.simulation.Simulation;
+import dev.tasuki.values.error.RunbookException;
 import java.util.Set;
 
 /**

@@ -1,7 +1,7 @@
 package dev.tasuki.testrunner;
 
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.Catalogue;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runbook.pinned.GroupsNamed;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.PersonAct;

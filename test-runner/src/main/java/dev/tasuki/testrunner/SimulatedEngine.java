@@ -1,6 +1,5 @@
 package dev.tasuki.testrunner;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.CommandRecord;
@@ -14,6 +13,7 @@ import dev.tasuki.testrunner.simulation.SimulatedClock;
 import dev.tasuki.testrunner.simulation.SimulatedRun;
 import dev.tasuki.testrunner.simulation.Simulation;
 import dev.tasuki.testrunner.simulation.Surroundings;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.time.LoadAwareDeadline;

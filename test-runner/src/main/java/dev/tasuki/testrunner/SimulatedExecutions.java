@@ -1,11 +1,11 @@
 package dev.tasuki.testrunner;
 
-import dev.tasuki.attempt.ActionAnswer;
-import dev.tasuki.attempt.ProbeAnswer;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
+import dev.tasuki.protocol.attempt.ActionAnswer;
+import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import io.temporal.failure.ApplicationFailure;
 import java.util.Optional;

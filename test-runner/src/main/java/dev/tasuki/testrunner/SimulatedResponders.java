@@ -1,6 +1,6 @@
 package dev.tasuki.testrunner;
 
-import dev.tasuki.attempt.RunReference;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runbook.testing.PersonAct;
 import dev.tasuki.runbook.testing.PersonAct.Deed;
 import dev.tasuki.runs.view.parts.HeldStep;

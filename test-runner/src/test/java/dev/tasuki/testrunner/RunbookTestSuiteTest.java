@@ -2,9 +2,9 @@ package dev.tasuki.testrunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.library.ShippedFiles;
+import dev.tasuki.values.error.RunbookError;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

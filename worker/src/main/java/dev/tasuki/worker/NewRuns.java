@@ -1,9 +1,9 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.configuration.Protections;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.tasuki.worker;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.worker.pause.SwitchWatch;
 import dev.tasuki.workflows.failover.SideWatch;
 import dev.tasuki.workflows.namespace.TemporalCheckup;

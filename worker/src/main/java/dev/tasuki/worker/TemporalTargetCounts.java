@@ -2,10 +2,10 @@ package dev.tasuki.worker;
 
 import com.google.common.util.concurrent.Striped;
 import dev.tasuki.activities.aws.limit.TargetCounts;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.CountedTargets;
 import dev.tasuki.protocol.activity.TargetClaim;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.run.TaskQueues;
 import dev.tasuki.workflows.targetcount.TargetCountWorkflow;

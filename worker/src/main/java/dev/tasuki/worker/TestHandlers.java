@@ -1,6 +1,6 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.activities.handler.ActionHandler;
 import java.util.List;
 
 /** The handlers that a test gives its worker beside the shipped ones. */

@@ -2,9 +2,9 @@ package dev.tasuki.worker;
 
 import com.google.protobuf.ByteString;
 import dev.tasuki.activities.dispatch.EngineActivity;
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Canceller;
+import dev.tasuki.protocol.attempt.RunReference;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.history.v1.WorkflowExecutionCancelRequestedEventAttributes;
 import io.temporal.api.workflowservice.v1.GetWorkflowExecutionHistoryResponse;

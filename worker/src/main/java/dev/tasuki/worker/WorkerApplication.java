@@ -1,6 +1,6 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.activities.handler.ActionHandler;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.configuration.ConfigurationWatch;
 import dev.tasuki.configuration.LastGoodSettings;
@@ -8,10 +8,10 @@ import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.configuration.secret.Secrets;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.telemetry.JsonLogs;
 import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.TerminalLanguage;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.runtime.server.EmbeddedServer;

@@ -1,11 +1,9 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.activity.ActionHandler;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
-import dev.tasuki.attempt.ActionAnswer;
-import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.activities.handler.ActionHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.Inverse;
@@ -18,6 +16,8 @@ import dev.tasuki.catalogue.declared.ActionOrigin;
 import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.catalogue.declared.DeclaredInput;
 import dev.tasuki.catalogue.declared.UndoLinks;
+import dev.tasuki.protocol.attempt.ActionAnswer;
+import dev.tasuki.protocol.attempt.ProbeAnswer;
 import dev.tasuki.values.type.ValueType;
 import java.nio.file.Path;
 import java.time.Duration;

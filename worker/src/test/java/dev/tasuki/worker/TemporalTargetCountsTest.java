@@ -3,9 +3,9 @@ package dev.tasuki.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.protocol.activity.TargetClaim;
 import dev.tasuki.protocol.activity.TargetClaim.Totals;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.workflows.run.TaskQueues;
 import dev.tasuki.workflows.targetcount.TargetCountOfRun;
 import dev.tasuki.workflows.targetcount.TargetCountWorkflow;

@@ -6,7 +6,7 @@ import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.activities.aws.sdk.SdkCalls;
 import dev.tasuki.configuration.alert.AlertSettings.SqsQueue;
 import dev.tasuki.configuration.targets.Account;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.tasuki.activities.aws.call.ErrorCodes;
 import dev.tasuki.activities.aws.call.NoAwsAnswer;
 import dev.tasuki.activities.dispatch.FailureReader;
 import dev.tasuki.activities.dispatch.TargetFailure;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package dev.tasuki.activities.aws;
 import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.aws.call.AwsError;
-import dev.tasuki.activity.Attempt;
+import dev.tasuki.activities.handler.Attempt;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

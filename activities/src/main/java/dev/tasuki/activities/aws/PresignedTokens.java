@@ -3,7 +3,7 @@ package dev.tasuki.activities.aws;
 import dev.tasuki.activities.kubernetes.access.EksTokens;
 import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.net.URI;

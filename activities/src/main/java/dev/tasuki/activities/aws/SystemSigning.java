@@ -1,12 +1,12 @@
 package dev.tasuki.activities.aws;
 
 import dev.tasuki.activities.aws.limit.ChangeLimits;
-import dev.tasuki.activity.Attempt;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.systems.SigningScope;
 import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.configuration.targets.Account;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.ByteArrayInputStream;

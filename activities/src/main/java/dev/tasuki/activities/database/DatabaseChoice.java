@@ -1,7 +1,7 @@
 package dev.tasuki.activities.database;
 
 import dev.tasuki.configuration.systems.DeclaredDatabase;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

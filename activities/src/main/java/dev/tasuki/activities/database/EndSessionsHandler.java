@@ -1,16 +1,16 @@
 package dev.tasuki.activities.database;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.probe.DatabaseConnections;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.catalogue.database.EndSessions;
 import dev.tasuki.catalogue.database.EndSessions.Input;
 import dev.tasuki.catalogue.database.EndSessions.Output;
 import dev.tasuki.configuration.systems.DeclaredDatabase;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package dev.tasuki.activities.database;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.probe.DatabaseConnections;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.database.ReadSessions.Input;
 import dev.tasuki.catalogue.database.ReadSessions.Output;
 import dev.tasuki.configuration.systems.DeclaredDatabase;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import dev.tasuki.activities.kubernetes.read.ObjectReads;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.configuration.systems.DeclaredDatabase;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.tasuki.activities.database;
 
-import dev.tasuki.activity.Attempt;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.configuration.systems.DeclaredDatabase;
 import dev.tasuki.values.message.Text;
 import java.sql.Connection;

@@ -2,7 +2,7 @@ package dev.tasuki.activities.database;
 
 import dev.tasuki.activities.database.StatementServer.Running;
 import dev.tasuki.activities.database.StatementServer.Total;
-import dev.tasuki.activity.Attempt;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.values.message.Text;
 import java.sql.SQLException;
 import java.time.Duration;

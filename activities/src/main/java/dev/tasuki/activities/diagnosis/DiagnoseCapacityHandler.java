@@ -1,8 +1,8 @@
 package dev.tasuki.activities.diagnosis;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseCapacity;
 import dev.tasuki.diagnosis.capacity.CapacityRules;
 import java.time.InstantSource;

@@ -1,13 +1,13 @@
 package dev.tasuki.activities.diagnosis;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseNodeLoad;
 import dev.tasuki.diagnosis.capacity.NodeLoadRules;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.InstantSource;
 import java.util.stream.Stream;

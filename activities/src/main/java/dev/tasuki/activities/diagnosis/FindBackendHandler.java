@@ -1,17 +1,17 @@
 package dev.tasuki.activities.diagnosis;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.read.ObjectReads;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.kubernetes.diagnosis.FindBackend.Input;
 import dev.tasuki.catalogue.kubernetes.diagnosis.FindBackend.Output;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.url.ProbedUrl;
 import dev.tasuki.diagnosis.url.UrlBackends;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;

@@ -1,11 +1,11 @@
 package dev.tasuki.activities.diagnosis;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.read.ApiPaths;
 import dev.tasuki.activities.kubernetes.read.ObjectReads;
 import dev.tasuki.activities.kubernetes.view.FlatObjects;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.FindSymptoms.Input;
 import dev.tasuki.catalogue.kubernetes.diagnosis.FindSymptoms.Output;

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.dispatch;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.function.Consumer;

@@ -1,19 +1,19 @@
 package dev.tasuki.activities.dispatch;
 
 import dev.tasuki.activities.evidence.StepEvidence;
-import dev.tasuki.activity.ActionHandler;
-import dev.tasuki.activity.ActionHandler.Outcome;
-import dev.tasuki.attempt.ActionAnswer;
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.activities.handler.ActionHandler;
+import dev.tasuki.activities.handler.ActionHandler.Outcome;
 import dev.tasuki.catalogue.ContractFacts;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.EvidenceRequest;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.Keeping;
+import dev.tasuki.protocol.attempt.ActionAnswer;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.attempt.ProbeAnswer;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.values.altered.AlterationLog;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;

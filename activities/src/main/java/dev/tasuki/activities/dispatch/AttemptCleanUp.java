@@ -1,12 +1,12 @@
 package dev.tasuki.activities.dispatch;
 
-import dev.tasuki.activity.ActionHandler;
-import dev.tasuki.activity.DetachedHandler;
-import dev.tasuki.activity.SwitchedOff;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.activities.handler.ActionHandler;
+import dev.tasuki.activities.handler.DetachedHandler;
+import dev.tasuki.activities.handler.SwitchedOff;
 import dev.tasuki.protocol.activity.LeftOpen;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.util.Optional;

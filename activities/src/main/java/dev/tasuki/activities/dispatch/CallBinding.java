@@ -1,11 +1,11 @@
 package dev.tasuki.activities.dispatch;
 
-import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.protocol.binding.Destinations;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runs.binding.Binding;
 import dev.tasuki.runs.binding.BoundPart;
+import dev.tasuki.runs.start.Mode;
 import java.util.List;
 
 /** Finds out where one call goes, and compares that with what the run has bound it to. */

@@ -1,13 +1,13 @@
 package dev.tasuki.activities.dispatch;
 
+import dev.tasuki.activities.handler.ActionHandler;
+import dev.tasuki.activities.handler.DetachedHandler;
 import dev.tasuki.activities.trust.Credentials;
-import dev.tasuki.activity.ActionHandler;
-import dev.tasuki.activity.DetachedHandler;
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ActionPhase;
+import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.protocol.failover.Replication;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
 

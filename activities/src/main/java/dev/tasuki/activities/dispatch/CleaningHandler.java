@@ -1,6 +1,6 @@
 package dev.tasuki.activities.dispatch;
 
-import dev.tasuki.activity.Attempt;
+import dev.tasuki.activities.handler.Attempt;
 
 /**
  * A handler whose attempts can leave something at the target. While it has noted a {@code LeftOpen}

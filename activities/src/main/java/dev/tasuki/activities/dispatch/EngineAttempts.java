@@ -1,12 +1,12 @@
 package dev.tasuki.activities.dispatch;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.RunReference;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Proven;
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
-import dev.tasuki.trust.Proven;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.json.Json;
 import io.temporal.activity.Activity;
 import io.temporal.activity.ActivityExecutionContext;

@@ -1,9 +1,9 @@
 package dev.tasuki.activities.dispatch;
 
-import dev.tasuki.activity.SwitchedOff;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.activities.handler.SwitchedOff;
 import dev.tasuki.protocol.activity.FailureDetails;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.temporal.failure.ApplicationFailure;
 import java.time.Duration;

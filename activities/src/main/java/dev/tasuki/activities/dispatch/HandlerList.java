@@ -1,14 +1,14 @@
 package dev.tasuki.activities.dispatch;
 
-import dev.tasuki.activity.ActionHandler;
-import dev.tasuki.activity.DetachedHandler;
-import dev.tasuki.activity.PreparingHandler;
+import dev.tasuki.activities.handler.ActionHandler;
+import dev.tasuki.activities.handler.DetachedHandler;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.binding.Destinations;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.dispatch;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.protocol.attempt.Look;
 
 /** Adds to the preview of any action what its handler does not know. */
 @FunctionalInterface

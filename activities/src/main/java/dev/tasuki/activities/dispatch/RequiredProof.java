@@ -1,9 +1,9 @@
 package dev.tasuki.activities.dispatch;
 
-import dev.tasuki.activity.ActionHandler;
-import dev.tasuki.activity.DetachedHandler;
-import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.activities.handler.ActionHandler;
+import dev.tasuki.activities.handler.DetachedHandler;
 import dev.tasuki.protocol.activity.ActionPhase;
+import dev.tasuki.protocol.attempt.ActionCall;
 
 /** How much a call has to prove before its handler sees it. */
 enum RequiredProof {

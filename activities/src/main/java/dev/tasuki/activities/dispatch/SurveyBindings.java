@@ -1,16 +1,16 @@
 package dev.tasuki.activities.dispatch;
 
-import dev.tasuki.activity.ActionHandler;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.DetachedHandler;
+import dev.tasuki.activities.handler.ActionHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.DetachedHandler;
 import dev.tasuki.catalogue.script.ListHosts;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.standing.BindingSurvey;
 import dev.tasuki.runbook.input.Inputs;
 import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.binding.FleetFiles;
 import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.dispatch;
 
-import dev.tasuki.activity.SwitchedOff;
-import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.activities.handler.SwitchedOff;
+import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.protocol.failover.Replication;
 
 /** Checks for pauses and freezes just before each change, using state at most 5 seconds old. */
@@ -11,7 +11,8 @@ public interface Switches {
    * Returns normally if the change may proceed.
    *
    * @throws SwitchedOff if a pause or freeze blocks it
-   * @throws dev.tasuki.problem.RunbookException {@code SWITCHES_UNKNOWN} if the state is unknown
+   * @throws dev.tasuki.values.error.RunbookException {@code SWITCHES_UNKNOWN} if the state is
+   *     unknown
    */
   void check(Change change);
 
@@ -19,14 +20,14 @@ public interface Switches {
    * The part of {@link #check} that also stops a change midway: this worker's side of a failover
    * must still be the active one.
    *
-   * @throws dev.tasuki.problem.RunbookException {@code SWITCHES_UNKNOWN}
+   * @throws dev.tasuki.values.error.RunbookException {@code SWITCHES_UNKNOWN}
    */
   default void checkActive() {}
 
   /**
    * How the namespace is replicated at this moment.
    *
-   * @throws dev.tasuki.problem.RunbookException {@code SWITCHES_UNKNOWN}
+   * @throws dev.tasuki.values.error.RunbookException {@code SWITCHES_UNKNOWN}
    */
   default Replication replication() {
     return Replication.NONE;

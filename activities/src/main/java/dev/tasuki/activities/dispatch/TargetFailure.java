@@ -1,6 +1,6 @@
 package dev.tasuki.activities.dispatch;
 
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,15 +1,15 @@
 package dev.tasuki.activities.dispatch;
 
 import dev.tasuki.activities.dispatch.Heartbeats.Standing;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Proven;
 import dev.tasuki.catalogue.Timing;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.LeftOpen;
+import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.runs.binding.Binding;
 import dev.tasuki.runs.binding.BoundPart;
-import dev.tasuki.trust.Proven;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;

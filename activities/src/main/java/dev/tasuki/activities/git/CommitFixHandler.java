@@ -1,17 +1,17 @@
 package dev.tasuki.activities.git;
 
 import com.google.common.collect.Maps;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.activities.outbound.OutsideText;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.git.CommitFix;
 import dev.tasuki.catalogue.git.Exclusion;
 import dev.tasuki.catalogue.git.FileEdit;
 import dev.tasuki.catalogue.git.GitContracts;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.git;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.git.DeleteBranch;
 import dev.tasuki.catalogue.git.GitContracts;

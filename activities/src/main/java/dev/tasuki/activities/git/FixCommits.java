@@ -1,8 +1,8 @@
 package dev.tasuki.activities.git;
 
 import dev.tasuki.activities.outbound.OutsideText;
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.answer.Masks;
+import dev.tasuki.protocol.attempt.RunReference;
 import java.io.IOException;
 import java.util.Optional;
 import org.eclipse.jgit.revwalk.RevCommit;

@@ -4,7 +4,7 @@ import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.configuration.systems.DeclaredRepository;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.systems.SystemKind;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,12 +1,12 @@
 package dev.tasuki.activities.git;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activities.systems.github.GithubRepository;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;

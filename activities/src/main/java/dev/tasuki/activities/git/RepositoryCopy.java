@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Throwables;
 import com.google.common.base.Utf8;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.outbound.OutsideText;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.configuration.systems.DeclaredRepository;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.util.EnumSet;

@@ -2,13 +2,13 @@ package dev.tasuki.activities.git;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.outbound.OutboundHttp;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemRequest;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.configuration.systems.DeclaredRepository;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.net.Proxy;

@@ -2,9 +2,9 @@ package dev.tasuki.activities.gitops;
 
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.activities.gitops.compare.Renderings;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.outbound.SystemFailure;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.gitops.TraceFault;
 import java.time.InstantSource;
 

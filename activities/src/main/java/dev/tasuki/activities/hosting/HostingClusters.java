@@ -5,7 +5,7 @@ import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.Pools;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -2,9 +2,9 @@ package dev.tasuki.activities.hosting;
 
 import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.dispatch.PreviewWarnings;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.protocol.attempt.Look;
 import dev.tasuki.runs.view.asked.HostingWarning;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;

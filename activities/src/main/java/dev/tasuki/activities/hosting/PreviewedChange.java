@@ -2,8 +2,8 @@ package dev.tasuki.activities.hosting;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.aws.call.AwsCalls;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.record.Target;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.incident;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.catalogue.incident.AddActionItem.Input;
 import dev.tasuki.catalogue.incident.UpdateIncident.Output;
 import dev.tasuki.incidents.model.IncidentCommand;

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.incident;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.catalogue.incident.UpdateIncident;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.protocol.incident.IncidentAccess;

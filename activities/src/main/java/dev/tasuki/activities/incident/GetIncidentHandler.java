@@ -1,7 +1,7 @@
 package dev.tasuki.activities.incident;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.catalogue.incident.GetIncident.Input;
 import dev.tasuki.catalogue.incident.GetIncident.Output;
 import dev.tasuki.catalogue.incident.GetIncident.Standing;

@@ -1,10 +1,8 @@
 package dev.tasuki.activities.incident;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.RunReference;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.catalogue.incident.OpenIncident.Input;
 import dev.tasuki.catalogue.incident.OpenIncident.Output;
 import dev.tasuki.incidents.model.IncidentCommand;
@@ -12,10 +10,12 @@ import dev.tasuki.incidents.model.IncidentOpening;
 import dev.tasuki.incidents.model.IncidentRecord;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.rule.IncidentSeverity;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.incident.IncidentAccess;
 import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,16 +1,16 @@
 package dev.tasuki.activities.incident;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.catalogue.incident.UpdateIncident.Input;
 import dev.tasuki.catalogue.incident.UpdateIncident.Output;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentPhase;
 import dev.tasuki.incidents.rule.IncidentSeverity;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.incident.IncidentAccess;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
 

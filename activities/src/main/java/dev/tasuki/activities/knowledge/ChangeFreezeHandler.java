@@ -1,11 +1,11 @@
 package dev.tasuki.activities.knowledge;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.catalogue.knowledge.ChangeFreeze.Input;
 import dev.tasuki.catalogue.knowledge.ChangeFreeze.Output;
 import dev.tasuki.configuration.policy.Freeze;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.message.ShortText;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,10 +1,10 @@
 package dev.tasuki.activities.knowledge;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.Systems;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.knowledge.DescribeService.Input;
 import dev.tasuki.catalogue.knowledge.DescribeService.Output;
 import dev.tasuki.configuration.systems.SystemKind;

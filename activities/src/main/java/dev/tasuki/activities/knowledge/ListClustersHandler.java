@@ -1,7 +1,7 @@
 package dev.tasuki.activities.knowledge;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.catalogue.knowledge.ListClusters.Input;
 import dev.tasuki.catalogue.knowledge.ListClusters.Output;
 import java.util.List;

@@ -1,21 +1,21 @@
 package dev.tasuki.activities.knowledge;
 
 import com.google.common.base.Suppliers;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.catalogue.incident.ReportCleanupItems;
 import dev.tasuki.catalogue.knowledge.MatchRunbooks.Candidate;
 import dev.tasuki.catalogue.knowledge.MatchRunbooks.Input;
 import dev.tasuki.catalogue.knowledge.MatchRunbooks.Output;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.library.RunbookFiles;
 import dev.tasuki.runbook.search.RunbookSearch;
 import dev.tasuki.runbook.search.SharedSearch;
 import dev.tasuki.runbook.search.StatedSymptoms;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;

@@ -1,5 +1,7 @@
 package dev.tasuki.activities.kubernetes;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.certificate.CertificateRequest;
 import dev.tasuki.activities.kubernetes.object.ObjectHandler;
@@ -7,13 +9,11 @@ import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
 import dev.tasuki.activities.kubernetes.view.Tree;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.kubernetes.DecideCsr;
 import dev.tasuki.catalogue.kubernetes.DecideCsr.Input;
 import dev.tasuki.catalogue.kubernetes.DecideCsr.Output;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;

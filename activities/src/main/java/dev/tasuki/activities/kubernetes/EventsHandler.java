@@ -1,11 +1,11 @@
 package dev.tasuki.activities.kubernetes;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.read.Listing;
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.kubernetes.Events.Input;
 import dev.tasuki.catalogue.kubernetes.Events.Output;
 import dev.tasuki.catalogue.kubernetes.Events.Report;

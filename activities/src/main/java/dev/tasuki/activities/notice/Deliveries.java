@@ -1,15 +1,15 @@
 package dev.tasuki.activities.notice;
 
 import dev.tasuki.activities.dispatch.FailureMapper;
+import dev.tasuki.activities.handler.ActionHandler;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.outbound.SystemFailure;
-import dev.tasuki.activity.ActionHandler;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.problem.ErrorCategory;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.FailureDetails;
+import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.protocol.incident.IncidentTold;
+import dev.tasuki.values.error.ErrorCategory;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.temporal.failure.ApplicationFailure;

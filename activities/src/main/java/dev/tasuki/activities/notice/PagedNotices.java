@@ -1,10 +1,10 @@
 package dev.tasuki.activities.notice;
 
 import dev.tasuki.activities.dispatch.HandlerList;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.recipient.Addressees;
 import dev.tasuki.activities.recipient.Audience;
 import dev.tasuki.activities.systems.pager.PageGroups;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.systems.PagerEvent;
 import dev.tasuki.incidents.model.IncidentNotice;
 import dev.tasuki.incidents.model.IncidentView;

@@ -1,9 +1,9 @@
 package dev.tasuki.activities.notice;
 
 import dev.tasuki.activities.dispatch.HandlerList;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.recipient.Addressees;
 import dev.tasuki.activities.recipient.Audience;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.systems.CallPhone;
 import dev.tasuki.catalogue.systems.SendMail;
 import dev.tasuki.configuration.policy.Member;

@@ -6,7 +6,7 @@ import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.dispatch.NetworkFailures;
 import dev.tasuki.activities.dispatch.TargetFailure;
-import dev.tasuki.activity.Attempt;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.values.message.Text;
 import java.util.Map;

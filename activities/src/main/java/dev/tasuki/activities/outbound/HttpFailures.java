@@ -2,7 +2,7 @@ package dev.tasuki.activities.outbound;
 
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.catalogue.answer.Masks;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.ProxyRefusal;

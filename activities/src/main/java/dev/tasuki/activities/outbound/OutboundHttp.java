@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.configuration.outbound.Authorities;
 import dev.tasuki.configuration.outbound.Outbound;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ProxyRefusal;
 import java.io.IOException;

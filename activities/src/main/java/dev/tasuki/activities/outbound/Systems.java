@@ -1,6 +1,6 @@
 package dev.tasuki.activities.outbound;
 
-import dev.tasuki.activity.Attempt;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.configuration.outbound.Outbound;

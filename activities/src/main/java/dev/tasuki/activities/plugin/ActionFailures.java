@@ -2,10 +2,10 @@ package dev.tasuki.activities.plugin;
 
 import dev.tasuki.activities.aws.call.AwsError;
 import dev.tasuki.activities.aws.call.NoAwsAnswer;
-import dev.tasuki.activity.SwitchedOff;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.activities.handler.SwitchedOff;
 import dev.tasuki.sdk.Failure;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ProxyRefusal;
 import java.lang.reflect.InvocationTargetException;

@@ -1,11 +1,11 @@
 package dev.tasuki.activities.plugin;
 
 import dev.tasuki.activities.dispatch.AuditIds;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.trust.Proven;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Proven;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.tasuki.activities.plugin;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.tasuki.activities.plugin;
 
+import dev.tasuki.activities.handler.ActionHandler;
 import dev.tasuki.activities.outbound.OutsideText;
-import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.catalogue.declared.ActionOrigin;
 import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.configuration.plugin.OwnActions;
 import dev.tasuki.configuration.plugin.PluginSettings;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.nio.file.Path;
 import java.sql.DriverManager;

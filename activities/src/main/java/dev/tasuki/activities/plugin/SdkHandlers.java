@@ -1,6 +1,6 @@
 package dev.tasuki.activities.plugin;
 
-import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.activities.handler.ActionHandler;
 import dev.tasuki.catalogue.declared.ActionOrigin;
 import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.catalogue.declared.DeclaredInput;

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.plugin;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.declared.DeclaredInput;

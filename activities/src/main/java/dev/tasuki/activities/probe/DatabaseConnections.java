@@ -1,11 +1,11 @@
 package dev.tasuki.activities.probe;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.outbound.AddressGuard;
 import dev.tasuki.activities.outbound.BoundedSockets;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.configuration.systems.DeclaredDatabase;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.sql.Connection;

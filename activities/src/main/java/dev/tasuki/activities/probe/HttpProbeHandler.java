@@ -1,15 +1,15 @@
 package dev.tasuki.activities.probe;
 
 import com.google.common.base.Stopwatch;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.outbound.OutboundHttp;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.probe.HttpProbe.Input;
 import dev.tasuki.catalogue.probe.HttpProbe.Output;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.altered.Alteration;
 import dev.tasuki.values.altered.AlterationLog;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.Duration;

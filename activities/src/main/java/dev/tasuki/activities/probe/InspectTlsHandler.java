@@ -1,8 +1,8 @@
 package dev.tasuki.activities.probe;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.outbound.BoundedSockets;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.probe.InspectTls.ChainCertificate;
 import dev.tasuki.catalogue.probe.InspectTls.Input;
 import dev.tasuki.catalogue.probe.InspectTls.Output;

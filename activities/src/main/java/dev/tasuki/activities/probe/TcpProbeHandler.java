@@ -1,8 +1,8 @@
 package dev.tasuki.activities.probe;
 
 import com.google.common.base.Stopwatch;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.catalogue.probe.TcpProbe.Input;
 import dev.tasuki.catalogue.probe.TcpProbe.Output;
 import java.io.IOException;

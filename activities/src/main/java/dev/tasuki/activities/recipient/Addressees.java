@@ -2,9 +2,9 @@ package dev.tasuki.activities.recipient;
 
 import dev.tasuki.configuration.policy.Member;
 import dev.tasuki.configuration.policy.People;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.time.InstantSource;

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.recipient;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.catalogue.systems.DoTask.Input;
 import dev.tasuki.catalogue.systems.DoTask.Output;
 import dev.tasuki.values.message.Text;

@@ -1,10 +1,10 @@
 package dev.tasuki.activities.shipped;
 
 import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activities.handler.ActionHandler;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.plugin.ContextSources;
 import dev.tasuki.activities.plugin.SdkHandlers;
-import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.configuration.outbound.Outbound;

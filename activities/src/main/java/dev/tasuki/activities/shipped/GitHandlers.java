@@ -16,10 +16,10 @@ import dev.tasuki.activities.gitops.RefreshSourceHandler;
 import dev.tasuki.activities.gitops.TraceFaultHandler;
 import dev.tasuki.activities.gitops.compare.Renderings;
 import dev.tasuki.activities.gitops.updaters.Updaters;
+import dev.tasuki.activities.handler.ActionHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.argocd.EndPauseHandler;
 import dev.tasuki.activities.kubernetes.argocd.RestoreAutosyncHandler;
-import dev.tasuki.activity.ActionHandler;
 import java.time.InstantSource;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package dev.tasuki.activities.shipped;
 
+import dev.tasuki.activities.handler.ActionHandler;
 import dev.tasuki.activities.incident.AddActionItemHandler;
 import dev.tasuki.activities.incident.GetIncidentHandler;
 import dev.tasuki.activities.incident.OpenIncidentHandler;
 import dev.tasuki.activities.incident.ReportCleanupItemsHandler;
 import dev.tasuki.activities.incident.StartDiagnosesHandler;
 import dev.tasuki.activities.incident.UpdateIncidentHandler;
-import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.incident.IncidentSettings;
 import dev.tasuki.protocol.incident.IncidentAccess;

@@ -2,6 +2,7 @@ package dev.tasuki.activities.shipped;
 
 import dev.tasuki.activities.aws.OwnCaller;
 import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activities.handler.ActionHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.script.host.ListHostsHandler;
@@ -13,7 +14,6 @@ import dev.tasuki.activities.script.run.ScriptServices;
 import dev.tasuki.activities.script.secret.HandedSecrets;
 import dev.tasuki.activities.script.secret.ScriptSecrets;
 import dev.tasuki.activities.trust.RunnerAccess;
-import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;

@@ -1,6 +1,7 @@
 package dev.tasuki.activities.shipped;
 
 import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activities.handler.ActionHandler;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.systems.http.HttpRequestHandler;
 import dev.tasuki.activities.systems.monitoring.AlertStateHandler;
@@ -20,7 +21,6 @@ import dev.tasuki.activities.systems.ticket.FindTicketsHandler;
 import dev.tasuki.activities.systems.ticket.GetTicketHandler;
 import dev.tasuki.activities.systems.ticket.Trackers;
 import dev.tasuki.activities.systems.ticket.UpdateTicketHandler;
-import dev.tasuki.activity.ActionHandler;
 import java.util.List;
 
 /** The handlers for alerts, metrics, the pager, tickets, pipelines and a team's own APIs. */

@@ -30,7 +30,7 @@ import dev.tasuki.activities.aws.diagnosis.DiagnoseAwsHandler;
 import dev.tasuki.activities.aws.diagnosis.DiagnoseDatabaseHandler;
 import dev.tasuki.activities.aws.diagnosis.DiagnoseLoadBalancerHandler;
 import dev.tasuki.activities.aws.generic.ComposedReadHandler;
-import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.activities.handler.ActionHandler;
 import dev.tasuki.catalogue.aws.state.ComposedRead;
 import java.time.InstantSource;
 import java.util.List;

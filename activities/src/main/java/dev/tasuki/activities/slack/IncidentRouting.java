@@ -1,12 +1,12 @@
 package dev.tasuki.activities.slack;
 
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.incidents.model.IncidentView;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.Announcement;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.incident.IncidentAccess;
 import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;

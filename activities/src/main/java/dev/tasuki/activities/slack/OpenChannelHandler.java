@@ -1,17 +1,17 @@
 package dev.tasuki.activities.slack;
 
 import com.slack.api.model.Conversation;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.activities.recipient.Addressees;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.catalogue.slack.OpenChannel;
 import dev.tasuki.catalogue.slack.OpenChannel.Input;
 import dev.tasuki.catalogue.slack.OpenChannel.Output;
 import dev.tasuki.configuration.policy.Member;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,6 @@ package dev.tasuki.activities.slack;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.protocol.notice.PageRequest;
 import dev.tasuki.protocol.notice.Paged;
@@ -13,6 +12,7 @@ import dev.tasuki.slack.run.DrillMark;
 import dev.tasuki.slack.run.MessageContext;
 import dev.tasuki.slack.run.Wait;
 import dev.tasuki.slack.run.WaitKey;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package dev.tasuki.activities.slack;
 
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.SlackConfiguration;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.util.Iterator;
 import java.util.Locale;
 import java.util.function.BiFunction;

@@ -1,19 +1,19 @@
 package dev.tasuki.activities.slack;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.activities.recipient.Addressees;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
-import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.slack.PostMessage;
 import dev.tasuki.catalogue.slack.PostMessage.Output;
 import dev.tasuki.catalogue.systems.SendNotification.Input;
 import dev.tasuki.configuration.policy.Member;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.attempt.ProbeAnswer;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.slack;
 
 import dev.tasuki.activities.dispatch.TargetFailure;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import java.util.Set;
 
 /** A call to Slack that failed, with what is known of its effect. */

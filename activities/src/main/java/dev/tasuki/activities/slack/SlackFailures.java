@@ -4,7 +4,7 @@ import com.slack.api.methods.SlackApiException;
 import com.slack.api.methods.SlackApiTextResponse;
 import dev.tasuki.activities.dispatch.FailureReader;
 import dev.tasuki.activities.dispatch.TargetFailure;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ProxyRefusal;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.tasuki.activities.trust;
 
-import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
@@ -28,7 +28,8 @@ record ChangedBy(List<CommandRecord> orders) {
   /**
    * Verifies the commands that a call carries.
    *
-   * @throws dev.tasuki.problem.RunbookException {@code SIGNATURE_REFUSED}, {@code RUN_UNPROVEN}
+   * @throws dev.tasuki.values.error.RunbookException {@code SIGNATURE_REFUSED}, {@code
+   *     RUN_UNPROVEN}
    */
   static ChangedBy of(ActionCall call, Verifier verifier) {
     List<CommandRecord> orders = new ArrayList<>();

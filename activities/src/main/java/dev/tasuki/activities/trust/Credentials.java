@@ -1,10 +1,10 @@
 package dev.tasuki.activities.trust;
 
-import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.activities.handler.Proven;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.trust.Proven;
+import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.values.message.Text;
 
 /** Authorizes a call before its handler runs. Implementations are thread-safe. */
@@ -12,8 +12,8 @@ public interface Credentials {
   /**
    * Checks that the call comes from a run with a signed start. Every call needs this.
    *
-   * @throws dev.tasuki.problem.RunbookException {@code RUN_UNPROVEN}, {@code SIGNATURE_REFUSED};
-   *     {@code TEMPORAL_UNREACHABLE} when it cannot be found out
+   * @throws dev.tasuki.values.error.RunbookException {@code RUN_UNPROVEN}, {@code
+   *     SIGNATURE_REFUSED}; {@code TEMPORAL_UNREACHABLE} when it cannot be found out
    */
   Proven checkRun(ActionCall call, Caller caller);
 
@@ -21,7 +21,7 @@ public interface Credentials {
    * Like {@link #checkRun}, but also checks the step and the approval of a change.
    *
    * @param facts the call's contract facts, from the worker's own catalogue
-   * @throws dev.tasuki.problem.RunbookException besides {@code APPROVAL_UNPROVEN}, {@code
+   * @throws dev.tasuki.values.error.RunbookException besides {@code APPROVAL_UNPROVEN}, {@code
    *     NOT_ALLOWED}
    */
   Proven checkChange(ActionCall call, ContractFacts facts, Caller caller);
@@ -29,7 +29,7 @@ public interface Credentials {
   /**
    * Checks that this worker's contract is compatible with the one that the run has pinned.
    *
-   * @throws dev.tasuki.problem.RunbookException {@code CONTRACT_UNMET}
+   * @throws dev.tasuki.values.error.RunbookException {@code CONTRACT_UNMET}
    */
   default void checkContract(
       ActionCall call, ActionContract<?, ?> contract, ContractUse use, Caller caller) {}
@@ -51,7 +51,7 @@ public interface Credentials {
   /**
    * Checks that the run may access the cluster or account of the call's target.
    *
-   * @throws dev.tasuki.problem.RunbookException as {@link ReachableTargets#check}
+   * @throws dev.tasuki.values.error.RunbookException as {@link ReachableTargets#check}
    */
   default void checkTarget(ActionCall call, TargetKind kind, boolean changes, Caller caller) {}
 

@@ -4,11 +4,11 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.incidents.text.Bookkeeping;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.start.Target;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.Map;
 

@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * Reads facts from run histories, which only the Temporal server can write. Thread-safe.
  *
- * <p>Both methods throw a {@link dev.tasuki.problem.RunbookException} with {@code
+ * <p>Both methods throw a {@link dev.tasuki.values.error.RunbookException} with {@code
  * TEMPORAL_UNREACHABLE} if Temporal does not respond.
  */
 public interface RunHistories {

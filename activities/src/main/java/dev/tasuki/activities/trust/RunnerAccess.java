@@ -1,6 +1,6 @@
 package dev.tasuki.activities.trust;
 
-import dev.tasuki.activity.Attempt;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.catalogue.script.ReadScript;
 import dev.tasuki.catalogue.script.ScriptInput;
 import dev.tasuki.configuration.TargetLookup;
@@ -10,10 +10,10 @@ import dev.tasuki.configuration.runner.RunnerGrant;
 import dev.tasuki.configuration.runner.RunnerIdentity;
 import dev.tasuki.configuration.runner.RunnerRules;
 import dev.tasuki.configuration.runner.RunnerWorkload;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.start.Target;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
 import java.util.stream.Stream;

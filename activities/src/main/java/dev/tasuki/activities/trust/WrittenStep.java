@@ -1,9 +1,9 @@
 package dev.tasuki.activities.trust;
 
-import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.protocol.approval.GateProof;
+import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
@@ -26,8 +26,8 @@ record WrittenStep(Optional<Risk> risk, boolean aside) {
   /**
    * Finds the step at the call's path, ignoring enclosing loops and blocks.
    *
-   * @throws dev.tasuki.problem.RunbookException {@code RUN_UNPROVEN} if there is no such step, its
-   *     inputs differ, or the call confuses a body step with an undo or {@code finally} step
+   * @throws dev.tasuki.values.error.RunbookException {@code RUN_UNPROVEN} if there is no such step,
+   *     its inputs differ, or the call confuses a body step with an undo or {@code finally} step
    */
   static WrittenStep of(PinnedRunbook runbook, ActionCall call, String action, ChangedBy changed) {
     List<String> path = List.of(call.step().split("/"));

@@ -3,7 +3,7 @@ package dev.tasuki.activities.webhook;
 import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.protocol.start.StartRules;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.LocalTimes;

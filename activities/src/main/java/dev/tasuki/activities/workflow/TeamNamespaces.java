@@ -2,8 +2,8 @@ package dev.tasuki.activities.workflow;
 
 import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.configuration.workflow.DeclaredWorkflow;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.util.Map;

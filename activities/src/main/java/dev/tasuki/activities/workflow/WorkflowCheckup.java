@@ -2,9 +2,9 @@ package dev.tasuki.activities.workflow;
 
 import dev.tasuki.configuration.workflow.DeclaredWorkflow;
 import dev.tasuki.configuration.workflow.WorkflowRoute;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.time.Instant;

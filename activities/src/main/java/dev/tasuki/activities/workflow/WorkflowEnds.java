@@ -1,11 +1,11 @@
 package dev.tasuki.activities.workflow;
 
 import dev.tasuki.activities.outbound.OutsideText;
-import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.configuration.workflow.DeclaredWorkflow;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ExecutionReport;
+import dev.tasuki.protocol.attempt.ActionAnswer;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import io.temporal.api.common.v1.Payloads;

@@ -1,11 +1,11 @@
 package dev.tasuki.activities.workflow;
 
-import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.configuration.WebUi;
 import dev.tasuki.configuration.workflow.WorkflowRoute;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.Execution;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;

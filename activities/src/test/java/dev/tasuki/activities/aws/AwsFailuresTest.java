@@ -3,7 +3,7 @@ package dev.tasuki.activities.aws;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.activities.dispatch.TargetFailure;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

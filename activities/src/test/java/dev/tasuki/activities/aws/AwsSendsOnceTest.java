@@ -11,7 +11,7 @@ import dev.tasuki.activities.dispatch.FaultyServer;
 import dev.tasuki.activities.dispatch.NetworkFailures;
 import dev.tasuki.activities.dispatch.RecordingAttempt;
 import dev.tasuki.activities.dispatch.TargetFailure;
-import dev.tasuki.activity.Attempt;
+import dev.tasuki.activities.handler.Attempt;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import dev.tasuki.activities.dispatch.LoopbackServer;
 import dev.tasuki.activities.kubernetes.access.EksTokens.Token;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package dev.tasuki.activities.aws;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Instant;

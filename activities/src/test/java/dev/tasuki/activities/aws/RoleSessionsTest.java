@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import dev.tasuki.activities.dispatch.LoopbackServer;
-import dev.tasuki.attempt.RunReference;
+import dev.tasuki.activities.handler.Proven;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.AccountRole;
-import dev.tasuki.trust.Proven;
+import dev.tasuki.protocol.attempt.RunReference;
 import java.io.IOException;
 import java.net.IDN;
 import java.time.Duration;

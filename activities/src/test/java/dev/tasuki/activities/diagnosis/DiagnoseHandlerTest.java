@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
 import dev.tasuki.diagnosis.FaultOrigin;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,10 +1,10 @@
 package dev.tasuki.activities.dispatch;
 
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.json.Json;
 import java.time.Instant;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.tasuki.activities.dispatch;
 
 import com.sun.net.httpserver.HttpExchange;
+import dev.tasuki.activities.handler.ActionHandler;
 import dev.tasuki.activities.slack.SlackApi;
 import dev.tasuki.activities.systems.mail.Mailbox;
 import dev.tasuki.activities.systems.phone.FakeTwilio;
-import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.dispatch;
 
-import dev.tasuki.activity.ActionHandler;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.activities.handler.ActionHandler;
+import dev.tasuki.values.error.RunbookError;
 import java.io.IOException;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,6 +1,6 @@
 package dev.tasuki.activities.dispatch;
 
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,17 +2,17 @@ package dev.tasuki.activities.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
-import dev.tasuki.attempt.ActionAnswer;
-import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Describe;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.NextAnswer;
 import dev.tasuki.protocol.activity.NextRead;
+import dev.tasuki.protocol.attempt.ActionAnswer;
+import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.tasuki.activities.dispatch;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,13 +1,13 @@
 package dev.tasuki.activities.dispatch;
 
+import dev.tasuki.activities.handler.Proven;
 import dev.tasuki.activities.trust.Caller;
 import dev.tasuki.activities.trust.Credentials;
-import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.trust.Proven;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

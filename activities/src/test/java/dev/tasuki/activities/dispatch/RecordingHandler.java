@@ -2,16 +2,16 @@ package dev.tasuki.activities.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.activities.kubernetes.object.Resumed;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
-import dev.tasuki.attempt.Look;
-import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode.Input;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode.Output;
 import dev.tasuki.protocol.activity.ActionPhase;
+import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.attempt.ProbeAnswer;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;

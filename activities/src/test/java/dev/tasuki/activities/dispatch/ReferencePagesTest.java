@@ -3,8 +3,8 @@ package dev.tasuki.activities.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.problem.ErrorCategory;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.ErrorCategory;
+import dev.tasuki.values.error.RunbookError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -57,8 +57,8 @@ class ShippedEffectsTest {
   void anEffectWithoutAKeyIsNoticed(@TempDir Path folder) throws IOException {
     String source =
         """
-        import dev.tasuki.activity.Prepared;
-        import dev.tasuki.attempt.Look;
+        import dev.tasuki.activities.handler.Prepared;
+        import dev.tasuki.protocol.attempt.Look;
         import dev.tasuki.values.message.Text;
         import java.util.List;
 

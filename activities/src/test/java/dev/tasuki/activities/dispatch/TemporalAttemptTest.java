@@ -4,8 +4,8 @@ import static dev.tasuki.activities.dispatch.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.activities.dispatch.Heartbeats.Standing;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.trust.Proven;
+import dev.tasuki.activities.handler.Proven;
+import dev.tasuki.values.error.RunbookError;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -4,11 +4,11 @@ import static dev.tasuki.activities.dispatch.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.attempt.RunReference;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.EvidenceReference;
 import dev.tasuki.protocol.activity.EvidenceRequest;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.payload.PayloadFolder;
+import dev.tasuki.values.error.RunbookError;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

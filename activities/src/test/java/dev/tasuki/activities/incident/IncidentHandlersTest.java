@@ -15,7 +15,7 @@ import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentOpening;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.rule.IncidentSeverity;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.tasuki.activities.incident;
 
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentOpening;
 import dev.tasuki.incidents.model.IncidentPhase;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.rule.IncidentRules;
 import dev.tasuki.incidents.rule.IncidentSeverity;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.incident.IncidentAccess;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.values.message.Text;

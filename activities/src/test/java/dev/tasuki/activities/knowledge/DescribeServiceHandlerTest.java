@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import dev.tasuki.activities.dispatch.HandlersOfYaml;
 import dev.tasuki.activities.dispatch.LoopbackServer;
 import dev.tasuki.catalogue.knowledge.DescribeService;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;

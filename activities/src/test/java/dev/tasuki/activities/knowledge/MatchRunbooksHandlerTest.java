@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.tasuki.activities.dispatch.HandlersOfYaml;
 import dev.tasuki.catalogue.knowledge.MatchRunbooks;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

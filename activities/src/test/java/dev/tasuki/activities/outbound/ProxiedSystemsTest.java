@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.activities.dispatch.LoopbackServer;
 import dev.tasuki.configuration.outbound.Outbound;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.activities.dispatch.HandlersOfYaml;
 import dev.tasuki.catalogue.probe.DnsLookup;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.tasuki.catalogue.probe.InspectTls;
 import dev.tasuki.catalogue.probe.SqlProbe;
 import dev.tasuki.catalogue.probe.TcpProbe;
 import dev.tasuki.configuration.systems.ProbeSettings;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

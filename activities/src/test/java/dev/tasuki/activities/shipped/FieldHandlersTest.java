@@ -2,8 +2,8 @@ package dev.tasuki.activities.shipped;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.activities.kubernetes.object.FieldHandler;
-import dev.tasuki.activity.PreparingHandler;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.tasuki.activities.shipped;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.activities.handler.ActionHandler;
 import dev.tasuki.runbook.iam.SystemRights;
 import java.util.HashSet;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.tasuki.activities.dispatch.ChangedTarget;
 import dev.tasuki.activities.dispatch.ChangedTarget.Scene;
 import dev.tasuki.activities.dispatch.ChangedTarget.Then;
 import dev.tasuki.activities.dispatch.LoopbackServer;
-import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.activities.handler.ActionHandler;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

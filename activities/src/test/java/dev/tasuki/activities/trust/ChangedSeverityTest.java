@@ -6,8 +6,8 @@ import static dev.tasuki.activities.trust.Forgery.STRANGER;
 import static dev.tasuki.activities.trust.Forgery.TARO;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.approval.GateProof;
+import dev.tasuki.values.error.RunbookError;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

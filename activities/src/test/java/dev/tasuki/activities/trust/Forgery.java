@@ -1,7 +1,5 @@
 package dev.tasuki.activities.trust;
 
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.StandardCatalogue;
@@ -12,8 +10,8 @@ import dev.tasuki.protocol.approval.DigestTree;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.protocol.approval.GateStep;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runbook.definition.ActionBuilder;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.OnFailure;
@@ -34,6 +32,8 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;

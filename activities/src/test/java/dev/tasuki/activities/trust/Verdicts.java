@@ -3,7 +3,7 @@ package dev.tasuki.activities.trust;
 import static dev.tasuki.activities.dispatch.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import java.util.Optional;
 
 /** Whether the call of a run is believed. */

@@ -3,13 +3,13 @@ package dev.tasuki.activities.trust;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Mode;
+import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.runbook.check.RunbookChecker;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.yaml.SourceText;
 import java.util.List;

@@ -13,7 +13,7 @@ import dev.tasuki.journal.chain.JournalSearch;
 import dev.tasuki.journal.chain.JournalSegment;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.protocol.journal.JournalEntry;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;

@@ -12,7 +12,7 @@ import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.journal.chain.JournalVerification;
 import dev.tasuki.journal.store.CopyingStore;
 import dev.tasuki.journal.store.JournalFolder;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.ClassArchive;
 import dev.tasuki.configuration.installation.HeapTrimmer;
 import dev.tasuki.configuration.temporal.TemporalSettings;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.problem.ErrorText;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,7 +1,7 @@
 package dev.tasuki.cli.local;
 
 import dev.tasuki.cli.ShellWord;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,6 @@
 package dev.tasuki.cli.local;
 
 import dev.tasuki.cli.Terminal;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.AskedField;
@@ -9,6 +8,7 @@ import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.runs.view.run.RollbackPreview;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.text.Normalizer;
 import java.util.List;

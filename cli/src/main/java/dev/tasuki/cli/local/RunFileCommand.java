@@ -9,7 +9,7 @@ import dev.tasuki.cli.Terminal;
 import dev.tasuki.cli.run.GivenFiles;
 import dev.tasuki.cli.run.WatchScreen;
 import dev.tasuki.configuration.installation.UserFolder;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.tasuki.cli.meaning;
 
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.plan.HighestRisk;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

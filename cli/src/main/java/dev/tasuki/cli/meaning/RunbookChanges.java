@@ -1,6 +1,5 @@
 package dev.tasuki.cli.meaning;
 
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.GuardDefinition;
 import dev.tasuki.runbook.format.Differences;
@@ -8,6 +7,7 @@ import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.plan.HighestRisk;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.GateRule;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package dev.tasuki.cli.repository;
 
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.systems.FollowedBranch;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.library.Acceptance;
 import dev.tasuki.runbook.library.BranchFiles;
 import dev.tasuki.runbook.library.RunbookFiles;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;

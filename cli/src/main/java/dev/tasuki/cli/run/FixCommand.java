@@ -5,7 +5,7 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.failure.FixAnswer;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StartCommandLine;
 import java.util.Map;

@@ -11,7 +11,7 @@ import dev.tasuki.protocol.api.DelayedStartRequest;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.type.DurationText;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.ServerCommand;
 import dev.tasuki.cli.TextTable;
 import dev.tasuki.protocol.api.TemporaryMeasure;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.NowText;
 import picocli.CommandLine.Command;

@@ -2,7 +2,7 @@ package dev.tasuki.cli.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.yaml.YamlSettings;
 import dev.tasuki.values.yaml.edit.FileContent;

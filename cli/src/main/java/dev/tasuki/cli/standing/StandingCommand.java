@@ -7,7 +7,7 @@ import dev.tasuki.cli.TextTable;
 import dev.tasuki.protocol.api.RevocationRequest;
 import dev.tasuki.protocol.api.StandingView;
 import dev.tasuki.protocol.command.UserCommand;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.terminal.TerminalText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

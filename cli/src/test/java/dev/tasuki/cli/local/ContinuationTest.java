@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.cli.CommandRun;
 import dev.tasuki.protocol.api.StartRequest;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.tasuki.catalogue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.type.ValueType;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import dev.tasuki.configuration.binding.Binder.ValueForm;
 import dev.tasuki.configuration.binding.CrossReferences.Kind;
 import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.policy.ApiReader;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.time.LocalTime;

@@ -1,7 +1,7 @@
 package dev.tasuki.configuration;
 
 import dev.tasuki.configuration.binding.SortedMaps;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;

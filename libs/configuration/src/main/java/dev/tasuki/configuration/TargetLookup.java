@@ -2,7 +2,7 @@ package dev.tasuki.configuration;
 
 import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.ClusterSettings;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

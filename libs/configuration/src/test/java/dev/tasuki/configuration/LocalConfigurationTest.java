@@ -10,7 +10,7 @@ import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.Guarded;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,11 +6,11 @@ import dev.tasuki.catalogue.aws.DiagnoseLoadBalancer;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseCapacity;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseNodeLoad;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.FinishFinding;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.parse.FileKind;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 

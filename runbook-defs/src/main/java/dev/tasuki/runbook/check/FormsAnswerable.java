@@ -1,10 +1,10 @@
 package dev.tasuki.runbook.check;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.AskedApprovers;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.tasuki.runbook.check;
 
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.safety.CheckedCommands;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Probe;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
 

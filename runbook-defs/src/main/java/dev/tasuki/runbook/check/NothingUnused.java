@@ -2,7 +2,6 @@ package dev.tasuki.runbook.check;
 
 import dev.tasuki.catalogue.script.ReadScript;
 import dev.tasuki.catalogue.script.ScriptRules;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Parameter;
@@ -12,6 +11,7 @@ import dev.tasuki.runbook.expression.References;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.StepReads;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;

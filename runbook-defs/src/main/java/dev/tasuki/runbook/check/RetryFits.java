@@ -1,12 +1,12 @@
 package dev.tasuki.runbook.check;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.expression.UnknownVariable;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Until;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.StepReads;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import java.util.Optional;

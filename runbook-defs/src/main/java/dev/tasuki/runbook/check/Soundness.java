@@ -1,8 +1,8 @@
 package dev.tasuki.runbook.check;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.FilesChecker.Judged;
 import dev.tasuki.runbook.link.Linked;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;

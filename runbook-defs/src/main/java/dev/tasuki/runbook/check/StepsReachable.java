@@ -1,10 +1,10 @@
 package dev.tasuki.runbook.check;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.Slot;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;

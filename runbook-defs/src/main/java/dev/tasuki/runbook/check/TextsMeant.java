@@ -1,10 +1,10 @@
 package dev.tasuki.runbook.check;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.script.LiteralInputs;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.yaml.YamlNode;

@@ -1,11 +1,11 @@
 package dev.tasuki.runbook.check;
 
 import dev.tasuki.catalogue.ContractSchema;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.time.Duration;

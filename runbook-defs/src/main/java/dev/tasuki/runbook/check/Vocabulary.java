@@ -2,7 +2,6 @@ package dev.tasuki.runbook.check;
 
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.check.expression.Assignable;
 import dev.tasuki.runbook.check.expression.CloserTypes;
 import dev.tasuki.runbook.check.expression.Scope;
@@ -13,6 +12,7 @@ import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.ExpressionTree;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.type.ValueType.Structure;
 import java.util.Arrays;

@@ -1,6 +1,5 @@
 package dev.tasuki.runbook.copy;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.library.RunbookFolders;
 import dev.tasuki.runbook.library.ShippedFiles;
 import dev.tasuki.runbook.link.Translation;
@@ -10,6 +9,7 @@ import dev.tasuki.runbook.parse.ParsedFile;
 import dev.tasuki.runbook.parse.Skeletons;
 import dev.tasuki.runbook.parse.YamlFile;
 import dev.tasuki.runbook.parse.shortform.ShortForms;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;

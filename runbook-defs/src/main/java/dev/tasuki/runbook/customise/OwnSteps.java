@@ -2,13 +2,13 @@ package dev.tasuki.runbook.customise;
 
 import dev.tasuki.configuration.customise.RunbookSettings.OwnStep;
 import dev.tasuki.configuration.customise.RunbookSettings.Point;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.ChildMode;
 import dev.tasuki.runbook.definition.Phase;
 import dev.tasuki.runbook.definition.PhaseName;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.ConnectionTests;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.YamlNode;

@@ -1,7 +1,6 @@
 package dev.tasuki.runbook.customise;
 
 import dev.tasuki.configuration.customise.RunbookSettings;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Adjustment;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.Parameter;
@@ -10,6 +9,7 @@ import dev.tasuki.runbook.parse.Limit;
 import dev.tasuki.runbook.parse.Limits;
 import dev.tasuki.runbook.pinned.AppliedSetting;
 import dev.tasuki.runbook.pinned.SettingScope;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;

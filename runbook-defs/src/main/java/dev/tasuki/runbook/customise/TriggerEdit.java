@@ -2,9 +2,9 @@ package dev.tasuki.runbook.customise;
 
 import dev.tasuki.configuration.customise.RunbookSettings.Start;
 import dev.tasuki.configuration.customise.RunbookSettings.Triggers;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.parse.Keywords;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;

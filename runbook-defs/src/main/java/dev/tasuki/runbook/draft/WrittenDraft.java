@@ -3,7 +3,7 @@ package dev.tasuki.runbook.draft;
 import static dev.tasuki.runbook.draft.DraftStep.map;
 
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.problem.Problem;
 import java.util.ArrayList;
 import java.util.Collections;

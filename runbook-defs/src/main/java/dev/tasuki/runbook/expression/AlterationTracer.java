@@ -2,10 +2,10 @@ package dev.tasuki.runbook.expression;
 
 import static dev.tasuki.values.altered.Alterations.NONE;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.altered.Approximations;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Map;

@@ -4,8 +4,8 @@ import static dev.tasuki.values.altered.Alterations.NONE;
 
 import dev.cel.common.CelValidationException;
 import dev.cel.common.ast.CelExpr;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.values.error.RunbookException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

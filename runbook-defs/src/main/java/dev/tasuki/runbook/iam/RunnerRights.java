@@ -6,7 +6,7 @@ import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.runner.RunnerSecret;
 import dev.tasuki.configuration.runner.SsmRunner;
 import dev.tasuki.configuration.targets.Account;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

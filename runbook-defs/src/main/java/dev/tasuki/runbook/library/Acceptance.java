@@ -1,9 +1,9 @@
 package dev.tasuki.runbook.library;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.YamlFile;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;

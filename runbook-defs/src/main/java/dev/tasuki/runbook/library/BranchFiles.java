@@ -2,8 +2,8 @@ package dev.tasuki.runbook.library;
 
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.systems.FollowedBranch;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.Place;

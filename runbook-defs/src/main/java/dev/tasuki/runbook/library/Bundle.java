@@ -1,7 +1,7 @@
 package dev.tasuki.runbook.library;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.SignedAs;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.FilesBeside;

@@ -1,6 +1,6 @@
 package dev.tasuki.runbook.library;
 
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.FilesBeside;

@@ -52,7 +52,7 @@ public final class LeftOutRunbooks {
    * the library. It is not certain if the team's own files, which may define the id, cannot be
    * read.
    *
-   * @throws dev.tasuki.problem.RunbookException {@code BUNDLE_REFUSED}
+   * @throws dev.tasuki.values.error.RunbookException {@code BUNDLE_REFUSED}
    */
   public static boolean isUnlisted(String id, TasukiConfiguration configuration) {
     if (!ShippedFiles.folders().containsKey(id)

@@ -1,12 +1,12 @@
 package dev.tasuki.runbook.library;
 
 import dev.tasuki.catalogue.Catalogue;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.check.FilesChecker;
 import dev.tasuki.runbook.link.Linked.Use;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.ParsedRunbook;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;

@@ -1,14 +1,14 @@
 package dev.tasuki.runbook.library;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.check.FilesChecker;
 import dev.tasuki.runbook.customise.Customised;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.YamlFile;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.Problem;

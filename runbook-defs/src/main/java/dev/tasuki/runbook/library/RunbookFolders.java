@@ -1,7 +1,7 @@
 package dev.tasuki.runbook.library;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.parse.FileKind;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;

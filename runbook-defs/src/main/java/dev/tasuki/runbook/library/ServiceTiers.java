@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.incident.ServiceTier;
 import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.configuration.systems.SystemKind;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;

@@ -1,8 +1,8 @@
 package dev.tasuki.runbook.library;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.parse.EachFile;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.ResourceText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;

@@ -1,7 +1,6 @@
 package dev.tasuki.runbook.link;
 
 import dev.tasuki.catalogue.Catalogue;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Phase;
 import dev.tasuki.runbook.definition.RunbookDefinition;
@@ -9,6 +8,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.ParsedRunbook;
 import dev.tasuki.runbook.parse.Sources;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;

@@ -1,8 +1,8 @@
 package dev.tasuki.runbook.link;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.ParsedRunbook;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problems;

@@ -1,7 +1,7 @@
 package dev.tasuki.runbook.link;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.expression.TemplateText;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.yaml.YamlNode.Scalar;

@@ -1,7 +1,6 @@
 package dev.tasuki.runbook.link;
 
 import com.google.common.collect.Maps;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.expression.TranslatedExpression;
@@ -9,6 +8,7 @@ import dev.tasuki.runbook.parse.EachFile;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.ParsedRunbook;
 import dev.tasuki.runbook.parse.ParsedTexts;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;

@@ -1,9 +1,9 @@
 package dev.tasuki.runbook.link;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.expression.PhraseTexts;
 import dev.tasuki.runbook.parse.ParsedTexts;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;

@@ -2,11 +2,11 @@ package dev.tasuki.runbook.parameter;
 
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.masking.PlainSecrets;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
@@ -263,8 +263,8 @@ public final class ParameterValues {
    * Checked values as the variable {@code params}: durations and timestamps typed, optional
    * parameters as optionals.
    *
-   * @throws dev.tasuki.problem.RunbookException {@code EXPRESSION_INVALID} when a value does not
-   *     have its parameter's type
+   * @throws dev.tasuki.values.error.RunbookException {@code EXPRESSION_INVALID} when a value does
+   *     not have its parameter's type
    */
   public static SortedMap<String, Object> bind(
       RunbookDefinition runbook, SortedMap<String, Object> json) {

@@ -1,8 +1,8 @@
 package dev.tasuki.runbook.parse;
 
 import dev.tasuki.catalogue.aws.operation.AwsSpelling;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.parse.shortform.ShortForms;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;

@@ -1,7 +1,6 @@
 package dev.tasuki.runbook.parse;
 
 import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.OnFailure;
@@ -12,6 +11,7 @@ import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.parse.shortform.ShortForms;
 import dev.tasuki.runbook.parse.step.StepParser;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.MappingReader;

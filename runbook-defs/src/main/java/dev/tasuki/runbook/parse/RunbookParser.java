@@ -1,7 +1,6 @@
 package dev.tasuki.runbook.parse;
 
 import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.GuardUse;
@@ -15,6 +14,7 @@ import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.parse.shortform.ShortForms;
 import dev.tasuki.runbook.parse.step.CoverParser;
 import dev.tasuki.runbook.parse.step.StepParser;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.MappingReader;

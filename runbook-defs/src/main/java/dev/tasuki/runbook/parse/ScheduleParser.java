@@ -1,8 +1,8 @@
 package dev.tasuki.runbook.parse;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Schedule;
 import dev.tasuki.runbook.trigger.CronFields;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;

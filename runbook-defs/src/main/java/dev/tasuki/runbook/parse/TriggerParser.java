@@ -1,11 +1,11 @@
 package dev.tasuki.runbook.parse;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Schedule;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.definition.TriggerStart;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;

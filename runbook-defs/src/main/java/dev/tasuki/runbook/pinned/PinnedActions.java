@@ -25,8 +25,8 @@ public final class PinnedActions {
    *
    * @param with inputs as the runbook writes them
    * @throws IllegalStateException when the catalogue has no such action
-   * @throws dev.tasuki.problem.RunbookException {@code INPUT_INVALID} when the catalogue does not
-   *     know the constant inputs; what has been checked knows them
+   * @throws dev.tasuki.values.error.RunbookException {@code INPUT_INVALID} when the catalogue does
+   *     not know the constant inputs; what has been checked knows them
    */
   public PinnedActions add(String action, SortedMap<String, ?> with) {
     ActionContract<?, ?> contract =

@@ -1,12 +1,12 @@
 package dev.tasuki.runbook.pinned;
 
 import dev.tasuki.catalogue.ContractFacts;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.GuardDefinition;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.json.LeavesOutEmpty;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package dev.tasuki.runbook.pinned;
 
 import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.util.List;
 
 /**

@@ -1,6 +1,5 @@
 package dev.tasuki.runbook.plan;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
@@ -13,6 +12,7 @@ import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;

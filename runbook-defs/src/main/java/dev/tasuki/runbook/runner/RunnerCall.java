@@ -1,11 +1,11 @@
 package dev.tasuki.runbook.runner;
 
 import dev.tasuki.catalogue.script.ScriptCode;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.script.WrittenScript;
+import dev.tasuki.runs.start.Target;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

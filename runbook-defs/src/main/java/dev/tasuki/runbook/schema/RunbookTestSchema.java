@@ -10,9 +10,9 @@ import static dev.tasuki.runbook.schema.SchemaParts.schema;
 import static dev.tasuki.runbook.schema.SchemaParts.text;
 import static dev.tasuki.runbook.schema.SchemaParts.word;
 
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.Keywords;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.RunState;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

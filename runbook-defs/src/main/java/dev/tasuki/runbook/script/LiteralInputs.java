@@ -2,12 +2,12 @@ package dev.tasuki.runbook.script;
 
 import dev.tasuki.catalogue.script.ScriptCode;
 import dev.tasuki.catalogue.script.ScriptRules;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.Skeletons;
 import dev.tasuki.runbook.parse.YamlFile;
 import dev.tasuki.runbook.parse.shortform.ShortForms;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;

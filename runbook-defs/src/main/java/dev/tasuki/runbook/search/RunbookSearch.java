@@ -1,6 +1,5 @@
 package dev.tasuki.runbook.search;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.expression.Bindings;
@@ -9,6 +8,7 @@ import dev.tasuki.runbook.library.ShippedFiles;
 import dev.tasuki.runbook.search.IndexedRunbook.Section;
 import dev.tasuki.runbook.search.IndexedRunbook.Term;
 import dev.tasuki.runbook.trigger.AlertFailure;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Collection;

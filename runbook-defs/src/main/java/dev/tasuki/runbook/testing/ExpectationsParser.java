@@ -1,9 +1,9 @@
 package dev.tasuki.runbook.testing;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.testing.Expectations.Wanted;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.yaml.MappingReader;

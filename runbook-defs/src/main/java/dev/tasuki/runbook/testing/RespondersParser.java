@@ -1,12 +1,12 @@
 package dev.tasuki.runbook.testing;
 
 import dev.tasuki.catalogue.systems.DoTask;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.FormField;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.AskedApprovers;
 import dev.tasuki.runbook.parameter.ParameterReading;
 import dev.tasuki.runbook.testing.PersonAct.Deed;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.yaml.MappingReader;

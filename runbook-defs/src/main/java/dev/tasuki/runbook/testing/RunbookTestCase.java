@@ -1,8 +1,8 @@
 package dev.tasuki.runbook.testing;
 
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.problem.Place;
 import java.time.Instant;
 import java.util.Collections;

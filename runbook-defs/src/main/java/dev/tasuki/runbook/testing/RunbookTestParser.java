@@ -1,12 +1,12 @@
 package dev.tasuki.runbook.testing;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.parameter.ParameterReading;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;

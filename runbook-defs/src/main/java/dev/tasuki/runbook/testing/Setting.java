@@ -1,7 +1,7 @@
 package dev.tasuki.runbook.testing;
 
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.yaml.YamlNode;
 import java.time.Instant;
 import java.util.Collections;

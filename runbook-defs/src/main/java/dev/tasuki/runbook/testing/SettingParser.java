@@ -1,9 +1,9 @@
 package dev.tasuki.runbook.testing;
 
 import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.type.MomentText;

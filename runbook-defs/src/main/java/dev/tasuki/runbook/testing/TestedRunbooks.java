@@ -1,7 +1,7 @@
 package dev.tasuki.runbook.testing;
 
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.tasuki.runbook.trigger;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Trigger;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.tasuki.runbook.trigger;
 
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Template;
@@ -10,8 +8,10 @@ import dev.tasuki.runbook.definition.TriggerStart;
 import dev.tasuki.runbook.expression.AlterationTracer;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.altered.Alteration;
 import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,10 +3,10 @@ package dev.tasuki.runbook.expression;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.values.altered.Alteration;
 import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.values.type.ValueType;

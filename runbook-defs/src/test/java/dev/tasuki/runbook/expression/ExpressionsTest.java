@@ -3,9 +3,9 @@ package dev.tasuki.runbook.expression;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.values.error.RunbookException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

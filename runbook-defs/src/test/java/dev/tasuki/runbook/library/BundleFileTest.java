@@ -3,10 +3,10 @@ package dev.tasuki.runbook.library;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.yaml.SourceText;
 import java.nio.charset.StandardCharsets;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.TriggerStart;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.trigger.TriggerMatcher;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.Problem;
 import java.io.IOException;

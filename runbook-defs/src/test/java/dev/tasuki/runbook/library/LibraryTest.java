@@ -3,7 +3,6 @@ package dev.tasuki.runbook.library;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.check.RunbookChecker;
 import dev.tasuki.runbook.definition.TriggerStart;
@@ -12,6 +11,7 @@ import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.trigger.AlertFields;
 import dev.tasuki.runbook.trigger.AlertPlace;
 import dev.tasuki.runbook.trigger.TriggerMatcher;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.ProblemRenderer;

@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.script.RunScript;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.FilesChecker;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Bindings;
@@ -18,6 +17,7 @@ import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.format.Formatter;
 import dev.tasuki.runbook.input.ChangedInputs;
 import dev.tasuki.runbook.input.Inputs;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;

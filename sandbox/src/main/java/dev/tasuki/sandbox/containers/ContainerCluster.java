@@ -2,14 +2,14 @@ package dev.tasuki.sandbox.containers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.installation.Ports;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.sandbox.controlplane.ApiAccess;
 import dev.tasuki.sandbox.controlplane.RealCluster;
 import dev.tasuki.sandbox.controlplane.RunningCluster;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
 import dev.tasuki.sandbox.tools.ToolsCache;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,12 +2,12 @@ package dev.tasuki.sandbox.controlplane;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.Permission;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.Await;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.processes.Http;
 import dev.tasuki.sandbox.tools.KubernetesPrograms;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,6 @@
 package dev.tasuki.sandbox.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.Await;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.protocol.api.DecisionRequest;
@@ -20,6 +18,8 @@ import dev.tasuki.sandbox.fake.Effect;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.kubernetes.KubernetesRequest;
 import dev.tasuki.sandbox.scenario.NodeOutage;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;

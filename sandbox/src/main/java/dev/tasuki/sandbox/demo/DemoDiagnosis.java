@@ -2,8 +2,6 @@ package dev.tasuki.sandbox.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.RunSummary;
@@ -15,6 +13,8 @@ import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.ShownLinks;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.net.URLEncoder;

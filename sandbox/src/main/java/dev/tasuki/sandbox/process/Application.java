@@ -2,11 +2,11 @@ package dev.tasuki.sandbox.process;
 
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.Program;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.processes.Http;
 import dev.tasuki.runbook.library.FileWatch;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,12 +1,11 @@
 package dev.tasuki.sandbox.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.RunPage;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.testing.RunbookTestAlert;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
@@ -23,6 +22,7 @@ import dev.tasuki.sandbox.fake.ChangingRequest;
 import dev.tasuki.sandbox.fake.Effect;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.git.FakeGitServer;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;

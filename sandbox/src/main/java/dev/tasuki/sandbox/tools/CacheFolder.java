@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.tools;
 
 import dev.tasuki.configuration.installation.UserFolder;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
@@ -52,7 +52,7 @@ final class CacheFolder {
    * The folder of a tool at the version that its pins say, filled if nobody has yet.
    *
    * @param pins the files that decide what is installed; in this order
-   * @throws RunbookException with {@link dev.tasuki.problem.RunbookError#TOOL_MISSING}
+   * @throws RunbookException with {@link dev.tasuki.values.error.RunbookError#TOOL_MISSING}
    */
   Path of(String tool, List<Path> pins, Installation installation) {
     String name = tool + "-" + version(pins);

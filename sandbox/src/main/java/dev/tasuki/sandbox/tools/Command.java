@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.tools;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.util.List;
@@ -21,8 +21,8 @@ final class Command {
    * @param purpose completes "cannot …"
    * @param lines gets each line of its output
    * @return the end of its output, at most 2,000 characters
-   * @throws RunbookException with {@link dev.tasuki.problem.RunbookError#TOOL_MISSING} and the end
-   *     of its output when it fails
+   * @throws RunbookException with {@link dev.tasuki.values.error.RunbookError#TOOL_MISSING} and the
+   *     end of its output when it fails
    */
   static String run(
       List<String> command, Map<String, String> environment, Text purpose, Consumer<String> lines)

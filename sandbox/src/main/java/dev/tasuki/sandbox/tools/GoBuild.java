@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.tools;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.SearchPath;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;

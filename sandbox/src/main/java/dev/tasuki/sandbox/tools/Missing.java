@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.tools;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 
 /** Says which tool is missing, and what to do. */

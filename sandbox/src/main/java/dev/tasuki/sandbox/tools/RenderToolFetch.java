@@ -2,9 +2,9 @@ package dev.tasuki.sandbox.tools;
 
 import dev.tasuki.configuration.installation.RenderTool;
 import dev.tasuki.configuration.outbound.Outbound;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.SearchPath;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.tasuki.sandbox.tools;
 
 import dev.tasuki.configuration.installation.RenderTool;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.SearchPath;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Path;

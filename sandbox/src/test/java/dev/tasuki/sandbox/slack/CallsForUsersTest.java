@@ -204,8 +204,9 @@ class CallsForUsersTest {
   void aQuestionWhosePremiseIsGoneClosesWithTheReason() throws Exception {
     SortedMap<String, Object> ended =
         Json.tree(Views.view(now, "", RunState.NO_ACTION, StepState.SKIPPED, List.of()));
-    Text result = Text.of("now.ended", "no-action", "There is nothing left to do: n1 is Ready again.");
-ended.putAll(Map.of("now", result.english(), "nowText", result));
+    Text result =
+        Text.of("now.ended", "no-action", "There is nothing left to do: n1 is Ready again.");
+    ended.putAll(Map.of("now", result.english(), "nowText", result));
 
     assertThat(closed(Json.read(Json.write(ended), RunView.class)))
         .contains("Closed · ", "*Result:* There is nothing left to do: n1 is Ready again.");

@@ -2,8 +2,6 @@ package dev.tasuki.sandbox.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.OpenFailure;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.runs.pause.Pause;
@@ -13,6 +11,8 @@ import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.slack.run.RunButtons;
 import dev.tasuki.starter.slack.dialog.RunService.OpenRun;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.tasuki.sandbox.slack;
 
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentIds;
 import dev.tasuki.incidents.model.IncidentOpening;
@@ -9,6 +8,7 @@ import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.rule.IncidentRules;
 import dev.tasuki.incidents.rule.IncidentSeverity;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.incident.IncidentAccess;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;

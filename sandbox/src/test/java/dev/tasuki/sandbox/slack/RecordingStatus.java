@@ -1,7 +1,5 @@
 package dev.tasuki.sandbox.slack;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.AlertEntry;
 import dev.tasuki.protocol.api.CloseRequest;
 import dev.tasuki.protocol.api.FreezeRequest;
@@ -15,6 +13,8 @@ import dev.tasuki.runs.breaker.Breaker;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.status.StatusService;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,14 +1,14 @@
 package dev.tasuki.sandbox.slack;
 
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
@@ -155,7 +155,11 @@ public final class Views {
   }
 
   static RunView paused(Instant started) {
-    Text now = Text.of("paused.now", Text.of("pause.how-to-resume", "everything is paused by bob: 決済障害", "tasuki resume --all"));
+    Text now =
+        Text.of(
+            "paused.now",
+            Text.of(
+                "pause.how-to-resume", "everything is paused by bob: 決済障害", "tasuki resume --all"));
     return with(started, RunState.PAUSED, now, List.of(), List.of());
   }
 

@@ -2,7 +2,7 @@ package dev.tasuki.sandbox.tools;
 
 import static org.assertj.core.api.Assertions.fail;
 
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.tasuki.starter.agent;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
 import java.time.Clock;

@@ -5,7 +5,7 @@ import dev.tasuki.incidents.model.IncidentEntry;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.protocol.api.RunSummary;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.asked.AskedCard;

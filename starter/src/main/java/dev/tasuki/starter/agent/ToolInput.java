@@ -1,7 +1,7 @@
 package dev.tasuki.starter.agent;
 
 import dev.tasuki.protocol.api.StartRequest;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package dev.tasuki.starter.alert;
 
 import com.google.protobuf.ByteString;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.trigger.MissingFields;
 import dev.tasuki.starter.alert.AlertSimulation.TriedAlert;
 import dev.tasuki.starter.alert.AlertSimulation.TriggerResult;
@@ -9,6 +8,7 @@ import dev.tasuki.starter.alert.rules.SamplePost;
 import dev.tasuki.starter.alert.sender.AlertDelivery;
 import dev.tasuki.starter.alert.source.Alert;
 import dev.tasuki.starter.alert.source.AlertSources;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package dev.tasuki.starter.alert;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.AlertEntry;
 import dev.tasuki.runs.breaker.Breaker;
 import dev.tasuki.starter.alert.source.Alert;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.run.Memories;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

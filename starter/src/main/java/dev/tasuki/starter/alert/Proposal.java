@@ -1,7 +1,7 @@
 package dev.tasuki.starter.alert;
 
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.message.Text;
 import java.util.Locale;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package dev.tasuki.starter.alert;
 
 import dev.tasuki.configuration.alert.Integration;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.starter.alert.source.Alert;
 import dev.tasuki.starter.breaker.StormShare;
 import dev.tasuki.starter.run.AlertStart;
 import dev.tasuki.starter.run.LostRuns;
 import dev.tasuki.starter.run.RunStart;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.identity.Identities;
 import dev.tasuki.starter.identity.McpResource;
 import dev.tasuki.starter.identity.SecretComparison;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpRequest;

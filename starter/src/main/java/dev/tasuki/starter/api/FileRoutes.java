@@ -1,8 +1,6 @@
 package dev.tasuki.starter.api;
 
 import com.google.common.base.Throwables;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.api.UploadAnswer;
 import dev.tasuki.runs.file.RunFile;
@@ -13,6 +11,8 @@ import dev.tasuki.starter.file.RunFiles;
 import dev.tasuki.starter.output.RunOutputs;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.listing.RunFilter;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.FileReference;
 import io.micronaut.http.HttpRequest;

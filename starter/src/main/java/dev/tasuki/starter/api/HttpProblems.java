@@ -1,9 +1,9 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.ApiProblem;
 import dev.tasuki.runs.view.RefusalLines;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpResponse;

@@ -1,7 +1,7 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MutableHttpResponse;

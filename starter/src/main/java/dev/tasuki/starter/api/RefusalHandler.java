@@ -1,11 +1,11 @@
 package dev.tasuki.starter.api;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.ErrorCategory;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.ApiProblem;
 import dev.tasuki.starter.identity.McpResource;
+import dev.tasuki.values.error.ErrorCategory;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;

@@ -1,18 +1,18 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.RunbookSummary;
 import dev.tasuki.protocol.library.ReloadAnswer;
 import dev.tasuki.protocol.policy.Allowances;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.trigger.AlertFailure;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
 import dev.tasuki.starter.schedule.Schedules;
 import dev.tasuki.starter.standing.StandingForecasts;
+import dev.tasuki.values.error.RunbookException;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Consumes;

@@ -1,16 +1,16 @@
 package dev.tasuki.starter.breaker;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.breaker.StormAsks;
 import dev.tasuki.runs.breaker.StormBoard;
 import dev.tasuki.runs.breaker.StormRulings;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.BreakerRecord;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.starter.run.TemporalFailures;
 import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.breaker.BreakerState;
 import dev.tasuki.workflows.breaker.BreakerWorkflow;

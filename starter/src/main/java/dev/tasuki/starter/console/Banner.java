@@ -1,7 +1,7 @@
 package dev.tasuki.starter.console;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.view.RefusalLines;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.tasuki.starter.console;
 
 import dev.tasuki.configuration.console.ConsoleLinks;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;

@@ -3,7 +3,7 @@ package dev.tasuki.starter.console;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.text.Wording;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.LocalTimes;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.asked.ChangeWords;

@@ -1,6 +1,6 @@
 package dev.tasuki.starter.console;
 
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -1,11 +1,11 @@
 package dev.tasuki.starter.console;
 
 import dev.tasuki.configuration.console.ConsoleLinks;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.identity.BrowserLogins;
 import dev.tasuki.starter.identity.ConsoleSessions;
 import dev.tasuki.starter.identity.SignInLinks;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;

@@ -4,7 +4,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.protocol.api.DelayedStart;
 import dev.tasuki.protocol.api.ScheduleResult;
 import dev.tasuki.protocol.standing.StandingJudge;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.loop.ItemState;

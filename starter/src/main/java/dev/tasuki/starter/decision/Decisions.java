@@ -2,8 +2,6 @@ package dev.tasuki.starter.decision;
 
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.configuration.policy.Verb;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.AnswerRequest;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.DecisionRequest;
@@ -32,6 +30,8 @@ import dev.tasuki.starter.run.RunOccasions;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.run.restore.RestoreWatch;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.review.ReviewWorkflow;

@@ -1,13 +1,13 @@
 package dev.tasuki.starter.delayed;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.DelayedStart;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.starter.run.RunPresence;
 import dev.tasuki.starter.run.TemporalFailures;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.run.listing.Memos;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.run.TaskQueues;
 import dev.tasuki.workflows.run.memo.RunMemo;

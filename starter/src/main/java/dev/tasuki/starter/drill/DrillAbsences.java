@@ -2,11 +2,11 @@ package dev.tasuki.starter.drill;
 
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.incident.IncidentSettings;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.starter.run.Absences;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowException;

@@ -2,10 +2,10 @@ package dev.tasuki.starter.failure;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.values.error.RunbookException;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;

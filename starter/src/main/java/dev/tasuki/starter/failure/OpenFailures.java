@@ -1,7 +1,6 @@
 package dev.tasuki.starter.failure;
 
 import dev.tasuki.incidents.model.IncidentView;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.OpenFailure;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.policy.Allowances;
@@ -16,6 +15,7 @@ import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.run.listing.RunFilter;
 import dev.tasuki.starter.run.listing.RunIndex;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
 import java.time.Clock;

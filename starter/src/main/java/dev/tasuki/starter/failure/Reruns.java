@@ -1,19 +1,19 @@
 package dev.tasuki.starter.failure;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.policy.Allowances;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Rerun;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.run.RunPresence;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
 import java.util.List;

@@ -1,8 +1,6 @@
 package dev.tasuki.starter.file;
 
 import dev.tasuki.journal.store.PayloadStores;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.RunEntries;
 import dev.tasuki.protocol.policy.Allowances;
@@ -11,6 +9,8 @@ import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.runs.file.RunFile;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.run.RunStart;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.FileReference;
 import io.micronaut.scheduling.annotation.Scheduled;

@@ -1,8 +1,6 @@
 package dev.tasuki.starter.file;
 
 import dev.tasuki.journal.chain.SignedHead;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.file.FileHolder;
 import dev.tasuki.runs.file.FileStore;
@@ -10,6 +8,8 @@ import dev.tasuki.runs.file.RunFile;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.output.RunOutput;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;

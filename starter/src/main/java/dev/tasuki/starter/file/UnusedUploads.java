@@ -1,9 +1,9 @@
 package dev.tasuki.starter.file;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.file.FileHolder;
 import dev.tasuki.runs.file.FileStore;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.type.DurationText;

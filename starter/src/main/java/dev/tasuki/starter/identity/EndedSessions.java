@@ -2,11 +2,11 @@ package dev.tasuki.starter.identity;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.starter.run.RunPresence;
 import dev.tasuki.starter.run.TemporalFailures;
 import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.values.error.RunbookException;
 import io.temporal.api.enums.v1.WorkflowIdConflictPolicy;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowOptions;

@@ -2,12 +2,12 @@ package dev.tasuki.starter.identity;
 
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.console.ConsoleLinks;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.login.SignInLink;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signed.SignedAs;
 import dev.tasuki.starter.run.TemporalFailures;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;

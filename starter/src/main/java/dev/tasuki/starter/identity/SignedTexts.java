@@ -1,8 +1,8 @@
 package dev.tasuki.starter.identity;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.values.error.RunbookException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * What users in Slack can do to incidents, by the same rules as everywhere. Each method throws a
- * {@link dev.tasuki.problem.RunbookException} whose message is for that person.
+ * {@link dev.tasuki.values.error.RunbookException} whose message is for that person.
  */
 public interface IncidentService {
   /** The same {@code clickId} of the same person is the same incident. */

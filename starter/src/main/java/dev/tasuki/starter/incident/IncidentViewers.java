@@ -4,12 +4,12 @@ import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.protocol.policy.IncidentRights;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RefusalLines;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 

@@ -2,13 +2,13 @@ package dev.tasuki.starter.library;
 
 import dev.tasuki.configuration.LiveSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.start.RefusedStarts;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.library.Acceptance;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.library.RunbookFiles;
 import dev.tasuki.runbook.library.SingleFiles;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Severity;

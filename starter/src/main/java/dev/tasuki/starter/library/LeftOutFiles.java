@@ -1,9 +1,9 @@
 package dev.tasuki.starter.library;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.notice.Notice;
 import dev.tasuki.starter.run.Memories;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.tasuki.starter.library;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.library.ReloadAnswer;
 import dev.tasuki.runbook.library.LeftOutRunbooks;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;

@@ -1,13 +1,13 @@
 package dev.tasuki.starter.library;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.library.ReloadAnswer;
 import dev.tasuki.runbook.library.FileWatch;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.library.RunbookFiles;
 import dev.tasuki.runbook.search.SharedSearch;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.ProblemRenderer;
 import dev.tasuki.values.problem.Severity;

@@ -2,10 +2,10 @@ package dev.tasuki.starter.library;
 
 import dev.tasuki.configuration.LiveSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.library.ReloadAnswer;
 import dev.tasuki.runbook.library.BranchCommit;
 import dev.tasuki.runbook.library.RunbookFiles;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.Problem;

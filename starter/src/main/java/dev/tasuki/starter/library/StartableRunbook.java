@@ -1,7 +1,6 @@
 package dev.tasuki.starter.library;
 
 import dev.tasuki.catalogue.permission.ClusterRoles;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
@@ -9,6 +8,7 @@ import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.pinned.SettingScope;
 import dev.tasuki.runbook.trigger.TriggerMatcher;
+import dev.tasuki.runs.start.Target;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -66,7 +66,7 @@ public interface StartableRunbook {
   /**
    * Checked and complete parameters.
    *
-   * @throws dev.tasuki.problem.RunbookException {@code PARAMETER_INVALID} with all complaints
+   * @throws dev.tasuki.values.error.RunbookException {@code PARAMETER_INVALID} with all complaints
    */
   SortedMap<String, Object> parameters(SortedMap<String, Object> given);
 

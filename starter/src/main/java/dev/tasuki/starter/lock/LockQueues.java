@@ -15,7 +15,8 @@ public final class LockQueues {
   /**
    * The key of the lock by the id of each run that waits for one.
    *
-   * @throws dev.tasuki.problem.RunbookException {@code NO_WORKER}, {@code TEMPORAL_UNREACHABLE}
+   * @throws dev.tasuki.values.error.RunbookException {@code NO_WORKER}, {@code
+   *     TEMPORAL_UNREACHABLE}
    */
   public static SortedMap<String, String> of(TemporalRuns temporal) {
     SortedMap<String, String> queues = new TreeMap<>();

@@ -1,7 +1,5 @@
 package dev.tasuki.starter.lock;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.LockSummary;
 import dev.tasuki.protocol.api.LockSummary.Standing;
 import dev.tasuki.protocol.api.TakeRequest;
@@ -20,6 +18,8 @@ import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.run.listing.Overview;
 import dev.tasuki.starter.run.listing.RunFilter;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.lock.LockClaim;
 import dev.tasuki.workflows.lock.LockMemo;

@@ -2,8 +2,6 @@ package dev.tasuki.starter.oncall;
 
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.OnCallSchedule;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.oncall.OnCallView;
 import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.protocol.policy.Allowances;
@@ -17,6 +15,8 @@ import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.run.TemporalFailures;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.oncall.OnCallFollower;
 import dev.tasuki.workflows.oncall.OnCallWorkflow;

@@ -1,11 +1,11 @@
 package dev.tasuki.starter.output;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.output.ScriptLog;
 import dev.tasuki.runs.output.ScriptLogs;
 import dev.tasuki.runs.payload.SharedStore;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.util.List;

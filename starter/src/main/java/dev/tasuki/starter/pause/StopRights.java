@@ -2,13 +2,13 @@ package dev.tasuki.starter.pause;
 
 import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.policy.Verb;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.protocol.policy.Quorum;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.FreezeRecord;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.start.Target;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -1,7 +1,5 @@
 package dev.tasuki.starter.pause;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.LostSwitches;
 import dev.tasuki.protocol.notice.Notice;
@@ -15,6 +13,8 @@ import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.run.listing.RunQuery;
 import dev.tasuki.starter.run.listing.SearchableNamespace;
 import dev.tasuki.starter.run.restore.RestoreWatch;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import io.micronaut.context.annotation.Context;
 import jakarta.annotation.PostConstruct;

@@ -2,8 +2,6 @@ package dev.tasuki.starter.readiness;
 
 import dev.tasuki.configuration.ReadinessSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.ReadinessReport;
 import dev.tasuki.runbook.definition.Schedule;
 import dev.tasuki.runbook.trigger.ScheduleTimes;
@@ -11,6 +9,8 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.background.StarterTasks;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.TemporalFailures;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.temporal.client.WorkflowClient;
 import jakarta.inject.Singleton;

@@ -1,9 +1,9 @@
 package dev.tasuki.starter.ring;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.UnitsRequest;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 

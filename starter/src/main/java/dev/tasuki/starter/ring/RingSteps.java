@@ -1,7 +1,6 @@
 package dev.tasuki.starter.ring;
 
 import com.google.common.collect.Lists;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.FinishOutcome;
@@ -12,6 +11,7 @@ import dev.tasuki.runbook.definition.OnTimeout;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Until;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.ArrayList;

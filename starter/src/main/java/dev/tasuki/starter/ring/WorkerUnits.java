@@ -1,12 +1,12 @@
 package dev.tasuki.starter.ring;
 
 import com.google.common.base.Throwables;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.UnitsRequest;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signature.Signer;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.ring.UnitsWorkflow;
 import dev.tasuki.workflows.run.TaskQueues;

@@ -8,7 +8,7 @@ public interface Absences {
    * Refuses a person who is away in the drill of this incident.
    *
    * @param target of the run, or of the incident
-   * @throws dev.tasuki.problem.RunbookException {@code NOT_ALLOWED}
+   * @throws dev.tasuki.values.error.RunbookException {@code NOT_ALLOWED}
    */
   void check(Person person, String incident, String target);
 }

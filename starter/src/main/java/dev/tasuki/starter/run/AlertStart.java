@@ -1,8 +1,8 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.record.Mode;
 import dev.tasuki.runs.breaker.StormAsk;
 import dev.tasuki.runs.breaker.StormLimits;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.starter.breaker.StormShare;
 import java.time.Instant;
 import java.util.List;

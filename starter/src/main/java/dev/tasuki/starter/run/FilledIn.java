@@ -1,12 +1,12 @@
 package dev.tasuki.starter.run;
 
 import dev.tasuki.catalogue.Catalogue;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.runbook.input.ChangedInputs;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.SortedMap;

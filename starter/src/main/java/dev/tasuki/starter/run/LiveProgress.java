@@ -1,11 +1,11 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.temporal.api.workflow.v1.PendingActivityInfo;
 import io.temporal.common.converter.DataConverter;

@@ -1,9 +1,9 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.starter.run.listing.ListedRun;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Objects;

@@ -2,10 +2,10 @@ package dev.tasuki.starter.run;
 
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.protocol.start.StartRules;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.run.RunbookVersion;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.starter.text.MarkdownText;

@@ -1,8 +1,6 @@
 package dev.tasuki.starter.run;
 
 import dev.tasuki.incidents.model.IncidentView;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.runs.signed.Person;
@@ -13,6 +11,8 @@ import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.starter.lock.RunLocks;
 import dev.tasuki.starter.run.listing.RunIndex;
 import dev.tasuki.starter.run.restore.RestoreWatch;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.run.slack.FinalUpdateWorkflow;
 import java.util.List;

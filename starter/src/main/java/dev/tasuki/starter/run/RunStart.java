@@ -1,12 +1,12 @@
 package dev.tasuki.starter.run;
 
 import dev.tasuki.configuration.ReadinessSettings;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.FixOrigin;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.starter.library.StartableRunbook;
 import java.util.List;
 import java.util.Optional;

@@ -1,22 +1,22 @@
 package dev.tasuki.starter.run;
 
 import dev.tasuki.incidents.model.RestrictedIds;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.LockSummary;
 import dev.tasuki.protocol.api.LockSummary.Standing;
 import dev.tasuki.protocol.api.SwitchesAnswer;
 import dev.tasuki.protocol.api.TemporaryMeasure;
 import dev.tasuki.protocol.policy.Allowances;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.breaker.Breaker;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.run.listing.ListedRun;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.breaker.BreakerWorkflow;

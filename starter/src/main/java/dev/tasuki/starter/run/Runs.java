@@ -1,7 +1,5 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.Links;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.RunPage;
@@ -22,6 +20,8 @@ import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.run.listing.RunFilter;
 import dev.tasuki.starter.run.listing.RunIndex;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;

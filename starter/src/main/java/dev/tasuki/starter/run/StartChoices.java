@@ -1,6 +1,6 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

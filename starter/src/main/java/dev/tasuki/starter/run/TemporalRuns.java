@@ -1,17 +1,17 @@
 package dev.tasuki.starter.run;
 
 import com.google.common.util.concurrent.Striped;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Rerun;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.starter.run.listing.ListedRun;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.lock.LockState;

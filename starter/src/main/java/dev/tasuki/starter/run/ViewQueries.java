@@ -1,10 +1,10 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.run.RunOperations;
 import io.temporal.client.WorkflowClient;

@@ -4,7 +4,7 @@
  *
  * <p>Enter by {@link dev.tasuki.starter.run.Runs} and {@link
  * dev.tasuki.starter.decision.Decisions}. No HTTP and no Slack here; errors are {@link
- * dev.tasuki.problem.RunbookException}s.
+ * dev.tasuki.values.error.RunbookException}s.
  */
 @NullMarked
 package dev.tasuki.starter.run;

@@ -1,13 +1,13 @@
 package dev.tasuki.starter.schedule;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.ScheduleResult;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.background.StarterTasks;
 import dev.tasuki.starter.readiness.NightlyChecks;
 import dev.tasuki.starter.run.RunPresence;
 import dev.tasuki.starter.run.Runs;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.temporal.activity.Activity;
 import io.temporal.api.workflowservice.v1.DescribeScheduleResponse;

@@ -1,6 +1,5 @@
 package dev.tasuki.starter.schedule;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.starter.library.Runbooks;
@@ -10,6 +9,7 @@ import dev.tasuki.starter.schedule.TemporalSchedules.Adjustment;
 import dev.tasuki.starter.schedule.TemporalSchedules.Operation;
 import dev.tasuki.starter.schedule.TemporalSchedules.Plan;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.error.RunbookException;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,11 +1,9 @@
 package dev.tasuki.starter.schedule;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.api.ScheduleResult;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runs.finding.RunFinding;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
@@ -16,6 +14,8 @@ import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.run.listing.Memos;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.run.TaskQueues;
 import io.temporal.api.workflowservice.v1.DescribeScheduleResponse;

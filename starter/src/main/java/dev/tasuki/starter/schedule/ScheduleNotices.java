@@ -7,7 +7,7 @@ import dev.tasuki.protocol.api.ScheduleResult;
 import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.protocol.notice.Notice;
 import dev.tasuki.protocol.notice.OwnerNotice;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.starter.background.StarterTasks;
 import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.library.Runbooks;

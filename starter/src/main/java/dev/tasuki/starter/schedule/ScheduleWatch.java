@@ -1,7 +1,7 @@
 package dev.tasuki.starter.schedule;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Schedule;
+import dev.tasuki.values.error.RunbookException;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;

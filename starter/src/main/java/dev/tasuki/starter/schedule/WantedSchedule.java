@@ -1,12 +1,12 @@
 package dev.tasuki.starter.schedule;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.start.StartRules;
 import dev.tasuki.runbook.definition.Schedule;
 import dev.tasuki.runbook.trigger.ScheduleTimes;
 import dev.tasuki.runs.signed.WorkflowIds;
 import dev.tasuki.starter.run.RunStart;
+import dev.tasuki.values.error.RunbookException;
 import io.temporal.api.workflowservice.v1.DescribeScheduleResponse;
 import java.time.Instant;
 import java.util.Optional;

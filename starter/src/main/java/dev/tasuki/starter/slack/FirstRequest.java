@@ -1,10 +1,10 @@
 package dev.tasuki.starter.slack;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.error.RunbookException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,10 +1,10 @@
 package dev.tasuki.starter.slack;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.slack.app.SlackApp;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.text.BodyLimit;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;

@@ -2,9 +2,9 @@ package dev.tasuki.starter.slack;
 
 import dev.tasuki.protocol.activity.ChoicesRequest;
 import dev.tasuki.protocol.policy.Allowances;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.workflows.run.TaskQueues;
 import dev.tasuki.workflows.run.slack.ChoicesWorkflow;
 import io.temporal.client.WorkflowClient;

@@ -1,10 +1,10 @@
 package dev.tasuki.starter.standing;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.standing.StandingTerms;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import io.micronaut.scheduling.annotation.Scheduled;
 import io.temporal.client.WorkflowClient;
 import jakarta.inject.Singleton;

@@ -2,7 +2,6 @@ package dev.tasuki.starter.standing;
 
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.script.ScriptCode;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Schedule;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Trigger;
@@ -15,6 +14,7 @@ import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.script.WrittenScript;
 import dev.tasuki.runbook.trigger.TriggerMatcher;
 import dev.tasuki.runs.standing.StandingTerms;
+import dev.tasuki.runs.start.Target;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

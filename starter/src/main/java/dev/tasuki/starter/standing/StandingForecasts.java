@@ -2,15 +2,15 @@ package dev.tasuki.starter.standing;
 
 import com.google.common.base.Suppliers;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.standing.StandingJudge;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.standing.StandingApproval;
 import dev.tasuki.runs.standing.StandingBoard;
 import dev.tasuki.runs.standing.StandingTerms;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.starter.run.RunStart;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
 import java.time.Instant;

@@ -2,8 +2,6 @@ package dev.tasuki.starter.standing;
 
 import com.google.common.collect.Maps;
 import dev.tasuki.configuration.policy.StandingRule;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.SharedCall;
 import dev.tasuki.protocol.api.StandingRequest;
 import dev.tasuki.protocol.standing.StandingJudge;
@@ -17,6 +15,8 @@ import dev.tasuki.runs.standing.Loss;
 import dev.tasuki.runs.standing.StandingTerms;
 import dev.tasuki.runs.standing.ValueBound;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;

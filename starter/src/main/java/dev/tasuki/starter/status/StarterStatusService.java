@@ -1,7 +1,5 @@
 package dev.tasuki.starter.status;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.AlertEntry;
 import dev.tasuki.protocol.api.CloseRequest;
 import dev.tasuki.protocol.api.FreezeRequest;
@@ -21,6 +19,8 @@ import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.readiness.NightlyChecks;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.schedule.Schedules;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;

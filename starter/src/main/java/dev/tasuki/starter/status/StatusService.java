@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * The state of the installation, as far as a user may view it, and the orders that change it. Each
- * method throws a {@link dev.tasuki.problem.RunbookException} whose message is for that user.
+ * method throws a {@link dev.tasuki.values.error.RunbookException} whose message is for that user.
  */
 public interface StatusService {
   SwitchesAnswer switches(Person person);

@@ -1,8 +1,6 @@
 package dev.tasuki.starter.webui;
 
 import com.google.protobuf.Message;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.codec.HistoryReaders;
@@ -10,6 +8,8 @@ import dev.tasuki.starter.console.form.FormValues;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.TemporalFailures;
 import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.query.v1.WorkflowQuery;

@@ -1,11 +1,11 @@
 package dev.tasuki.starter.webui;
 
 import dev.tasuki.configuration.WebUi;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.api.HttpProblems;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.text.BodyLimit;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import io.grpc.StatusRuntimeException;
 import io.micronaut.http.HttpRequest;

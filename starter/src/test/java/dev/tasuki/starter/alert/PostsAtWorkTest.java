@@ -3,8 +3,8 @@ package dev.tasuki.starter.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.tasuki.starter.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.incidents.model.IncidentOpening;
 import dev.tasuki.incidents.rule.IncidentSeverity;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.AnswerRequest;
+import dev.tasuki.values.error.RunbookException;
 import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;

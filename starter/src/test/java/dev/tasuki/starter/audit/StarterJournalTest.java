@@ -3,8 +3,6 @@ package dev.tasuki.starter.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.runs.signature.Signer;
@@ -12,6 +10,8 @@ import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.FilesChecker;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.starter.StarterStores;
 import dev.tasuki.starter.run.ConfiguredTargets;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.SourceText;
 import java.io.IOException;

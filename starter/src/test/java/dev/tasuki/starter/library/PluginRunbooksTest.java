@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.starter.run.ConfiguredTargets;
 import dev.tasuki.testing.PluginJars;
+import dev.tasuki.values.error.RunbookException;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

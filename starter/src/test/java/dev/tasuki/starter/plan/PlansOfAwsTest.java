@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.protocol.api.PlanAnswer;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.RunbookChecker;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.yaml.SourceText;
 import java.util.List;
 import java.util.Locale;

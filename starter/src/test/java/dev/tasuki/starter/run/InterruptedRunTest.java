@@ -2,10 +2,10 @@ package dev.tasuki.starter.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Triage;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.OpenItems;

@@ -3,7 +3,7 @@ package dev.tasuki.starter.slack;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.StandingRequest;
 import dev.tasuki.protocol.standing.ConfiguredStanding;
 import dev.tasuki.protocol.standing.StandingJudge;
@@ -15,6 +14,7 @@ import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.standing.ValueBound;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ResourceText;
 import dev.tasuki.values.message.Text;

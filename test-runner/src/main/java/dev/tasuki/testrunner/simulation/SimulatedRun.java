@@ -1,7 +1,7 @@
 package dev.tasuki.testrunner.simulation;
 
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.DecisionRecord;

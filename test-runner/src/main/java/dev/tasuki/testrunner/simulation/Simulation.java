@@ -1,6 +1,6 @@
 package dev.tasuki.testrunner.simulation;
 
-import dev.tasuki.attempt.RunReference;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.workflows.interpreter.protocol.Event;

@@ -1,7 +1,7 @@
 package dev.tasuki.bench;
 
-import dev.tasuki.record.Mode;
 import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.start.Mode;
 import io.temporal.client.WorkflowStub;
 
 /** The hand-written workflow. */

@@ -1,8 +1,8 @@
 package dev.tasuki.bench;
 
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.workflows.run.RunTags;
 import dev.tasuki.workflows.run.TaskQueues;

@@ -1,6 +1,6 @@
 package dev.tasuki.bench;
 
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;

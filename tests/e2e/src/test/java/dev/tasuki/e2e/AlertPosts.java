@@ -1,9 +1,9 @@
 package dev.tasuki.e2e;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.util.Set;

@@ -39,34 +39,6 @@ import org.junit.jupiter.api.Test;
 
 /** The rules of docs/develop/architecture.md. Enforcer keeps the dependencies between modules. */
 final class ArchitectureTest {
-
-  /** Own actions were written against these names, so they stay outside their modules' packages. */
-  private static final Set<String> RELEASED =
-      Stream.of(
-              "activity.ActionHandler",
-              "activity.ApprovedFacts",
-              "activity.Attempt",
-              // Internal, but the sealed ActionHandler can permit only types of its package.
-              "activity.DetachedHandler",
-              "activity.HandlerContracts",
-              "activity.Prepared",
-              "activity.PreparingHandler",
-              "activity.ReadingHandler",
-              "activity.SwitchedOff",
-              "attempt.ActionAnswer",
-              "attempt.ActionCall",
-              "attempt.Look",
-              "attempt.ProbeAnswer",
-              "attempt.RunReference",
-              "problem.ErrorCategory",
-              "problem.RunbookError",
-              "problem.RunbookException",
-              "record.Mode",
-              "record.Target",
-              "trust.Proven")
-          .map(name -> "dev.tasuki." + name)
-          .collect(Collectors.toUnmodifiableSet());
-
   /** Each feature's one package name, and the other names that it might be given. */
   private static final Map<String, String> FEATURES =
       Map.of(
@@ -84,8 +56,7 @@ final class ArchitectureTest {
           .importPackages("dev.tasuki");
 
   private static final DescribedPredicate<JavaClass> WORKFLOWS = in("workflows");
-  private static final DescribedPredicate<JavaClass> ACTIVITIES =
-      in("activities", "activity", "trust");
+  private static final DescribedPredicate<JavaClass> ACTIVITIES = in("activities");
   private static final DescribedPredicate<JavaClass> APPLICATIONS =
       in("worker", "starter", "testrunner", "sandbox", "cli");
   private static final DescribedPredicate<JavaClass> SHARED =
@@ -203,7 +174,7 @@ final class ArchitectureTest {
             writtenTypes()
                 .filter(type -> !type.getName().startsWith(rootPackageOfModule(type) + "."))
                 .map(JavaClass::getName))
-        .containsExactlyInAnyOrderElementsOf(RELEASED);
+        .isEmpty();
   }
 
   @Test

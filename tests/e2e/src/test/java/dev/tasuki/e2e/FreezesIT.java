@@ -2,7 +2,6 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.api.FreezeRequest;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
@@ -11,6 +10,7 @@ import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Application;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.tasuki.e2e;
 
 import dev.tasuki.e2e.fixture.TestingTasuki;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;

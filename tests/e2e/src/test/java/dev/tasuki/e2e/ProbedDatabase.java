@@ -12,7 +12,7 @@ import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.systems.ProbeSettings;
 import dev.tasuki.configuration.systems.ProbeSettings.AllowedHosts;
 import dev.tasuki.configuration.systems.ProbeSettings.DatabaseTls;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -24,7 +24,7 @@ import dev.tasuki.e2e.outbound.CompanyProxy;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.journal.store.Journals;
 import dev.tasuki.processes.ProgramOutput;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.fake.LoopbackHttp;

@@ -1,11 +1,11 @@
 package dev.tasuki.e2e;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.RunReference;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

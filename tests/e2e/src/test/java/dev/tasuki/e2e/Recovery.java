@@ -3,7 +3,6 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.DecisionRequest;
@@ -22,6 +21,7 @@ import dev.tasuki.sandbox.fake.Effect;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.kubernetes.KubernetesRequest;
 import dev.tasuki.testing.SampleAlert;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;

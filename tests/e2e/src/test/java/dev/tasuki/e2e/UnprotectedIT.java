@@ -3,8 +3,8 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.fixture.TestingTasuki;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.DemoPerson;

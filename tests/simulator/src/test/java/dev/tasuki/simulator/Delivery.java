@@ -1,8 +1,8 @@
 package dev.tasuki.simulator;
 
-import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.script.RunScript;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.values.error.RunbookError;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.tasuki.simulator;
 
 import dev.tasuki.activities.trust.RunHistories;
-import dev.tasuki.attempt.RunReference;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.lock.LockAnswer;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.runs.view.parts.OpenItems;

@@ -1,7 +1,6 @@
 package dev.tasuki.simulator;
 
-import dev.tasuki.attempt.RunReference;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.DecisionRecord;
@@ -16,6 +15,7 @@ import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.runs.view.parts.OpenItems;
 import dev.tasuki.runs.view.parts.RunLock;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.tasuki.simulator;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.value.AnswerCompletion;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import java.util.HashSet;
 import java.util.List;

@@ -2,14 +2,14 @@ package dev.tasuki.simulator;
 
 import com.google.common.collect.Comparators;
 import dev.tasuki.activities.trust.ExecutionStart;
-import dev.tasuki.attempt.RunReference;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.Descent;
 import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.run.RollbackPreview;
 import dev.tasuki.testrunner.simulation.SimulatedClock;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.interpreter.Interpreter;
 import dev.tasuki.workflows.interpreter.protocol.Event;

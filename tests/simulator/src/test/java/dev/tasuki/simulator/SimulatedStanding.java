@@ -2,13 +2,13 @@ package dev.tasuki.simulator;
 
 import com.google.common.collect.Comparators;
 import dev.tasuki.activities.trust.StandingCheck;
-import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.configuration.policy.StandingRule;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.protocol.journal.SignedEntries;
 import dev.tasuki.protocol.standing.StandingJudge;
 import dev.tasuki.protocol.standing.StandingRegistry;

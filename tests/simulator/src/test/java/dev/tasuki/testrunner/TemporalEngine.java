@@ -1,8 +1,8 @@
 package dev.tasuki.testrunner;
 
 import com.google.common.base.Throwables;
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.lock.LockAnswer;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.runbook.pinned.PinnedRunbook;

@@ -6,7 +6,7 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.fixes.TeamRow;
 import dev.tasuki.diagnosis.Diagnoser;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.ArrayList;

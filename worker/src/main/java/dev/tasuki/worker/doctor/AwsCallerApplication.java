@@ -6,7 +6,7 @@ import dev.tasuki.configuration.installation.InternalErrors;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.outbound.OutboundSettings;
 import dev.tasuki.configuration.secret.Secrets;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.TerminalLanguage;
 import java.io.PrintStream;

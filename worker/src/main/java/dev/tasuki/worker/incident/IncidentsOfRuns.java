@@ -1,6 +1,5 @@
 package dev.tasuki.worker.incident;
 
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentIds;
@@ -10,13 +9,14 @@ import dev.tasuki.incidents.model.IncidentRecord;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.model.ListedIncident;
 import dev.tasuki.incidents.model.WantedDiagnoses;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.incident.IncidentAccess;
 import dev.tasuki.protocol.journal.UsedIds;
 import dev.tasuki.protocol.policy.IncidentNames;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.incident.IncidentWorkflow;

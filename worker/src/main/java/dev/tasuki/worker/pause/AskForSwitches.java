@@ -1,11 +1,11 @@
 package dev.tasuki.worker.pause;
 
 import dev.tasuki.activities.dispatch.EngineActivity;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.protocol.pause.SwitchWaits;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.workflows.pause.SwitchesState;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import io.temporal.client.WorkflowClient;

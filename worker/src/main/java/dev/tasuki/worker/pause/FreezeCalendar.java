@@ -1,16 +1,16 @@
 package dev.tasuki.worker.pause;
 
 import dev.tasuki.activities.dispatch.Switches;
-import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.configuration.policy.Freeze;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.protocol.policy.Quorum;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.start.Target;
+import dev.tasuki.values.error.RunbookException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,12 +1,12 @@
 package dev.tasuki.worker.pause;
 
 import dev.tasuki.configuration.policy.Freeze;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.FreezeRecord;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.tasuki.worker.pause;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.pause.PauseEntry;
@@ -10,6 +8,8 @@ import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

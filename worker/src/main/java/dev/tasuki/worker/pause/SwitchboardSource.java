@@ -10,8 +10,8 @@ public interface SwitchboardSource {
   /**
    * The board as it is now, or a little later.
    *
-   * @throws dev.tasuki.problem.RunbookException {@code SWITCHES_UNKNOWN} where it cannot be rebuilt
-   *     yet, {@code TEMPORAL_UNREACHABLE} where nobody answers
+   * @throws dev.tasuki.values.error.RunbookException {@code SWITCHES_UNKNOWN} where it cannot be
+   *     rebuilt yet, {@code TEMPORAL_UNREACHABLE} where nobody answers
    */
   Switchboard read(Replication replication, Failover.Fencing fencing);
 }

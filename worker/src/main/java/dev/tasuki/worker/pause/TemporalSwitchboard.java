@@ -1,10 +1,10 @@
 package dev.tasuki.worker.pause;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.failover.Replication;
 import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.pause.Switchboard;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.pause.recovery.SwitchesFollower;

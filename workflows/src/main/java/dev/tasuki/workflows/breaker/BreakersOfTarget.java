@@ -4,7 +4,6 @@ import static dev.tasuki.workflows.handler.InWorkflow.allowed;
 import static dev.tasuki.workflows.handler.InWorkflow.now;
 import static dev.tasuki.workflows.handler.InWorkflow.refusal;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.breaker.BreakerNotice;
 import dev.tasuki.protocol.breaker.BreakerTold;
@@ -18,6 +17,7 @@ import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.BreakerRecord;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.breaker.BreakerState.Closed;
 import io.temporal.activity.ActivityOptions;

@@ -2,8 +2,6 @@ package dev.tasuki.workflows.failover;
 
 import dev.tasuki.configuration.FailoverSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.failover.FailoverEntries;
 import dev.tasuki.protocol.failover.Replication;
 import dev.tasuki.protocol.failover.Witness;
@@ -11,6 +9,8 @@ import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.payload.SharedStore;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.namespace.Namespace;
 import io.grpc.StatusRuntimeException;

@@ -1,12 +1,12 @@
 package dev.tasuki.workflows.failover;
 
 import dev.tasuki.configuration.FailoverSettings;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.failover.Replication;
 import dev.tasuki.protocol.failover.Witness;
 import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.failover.HeartbeatWorkflow.Beat;

@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.handler;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.FailureDetails;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.temporal.common.converter.DataConverterException;
 import io.temporal.failure.ApplicationFailure;

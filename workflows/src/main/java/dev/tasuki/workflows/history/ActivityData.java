@@ -1,7 +1,7 @@
 package dev.tasuki.workflows.history;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.FailureDetails;
+import dev.tasuki.values.error.RunbookException;
 import io.temporal.activity.Activity;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.api.common.v1.Payloads;

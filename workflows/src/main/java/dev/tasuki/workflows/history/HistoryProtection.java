@@ -2,10 +2,10 @@ package dev.tasuki.workflows.history;
 
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.signature.HistoryKeys;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.workflows.handler.OutsideCancellations;
 import dev.tasuki.workflows.payload.TasukiData;
 import io.temporal.api.common.v1.Payload;

@@ -1,6 +1,6 @@
 package dev.tasuki.workflows.history;
 
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.handler.InWorkflow;
 import dev.tasuki.workflows.payload.TasukiData;

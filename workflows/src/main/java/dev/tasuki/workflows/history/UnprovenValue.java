@@ -1,6 +1,6 @@
 package dev.tasuki.workflows.history;
 
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Explained;
 import io.temporal.common.converter.DataConverterException;

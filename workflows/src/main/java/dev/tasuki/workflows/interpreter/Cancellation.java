@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.interpreter;
 
 import dev.tasuki.protocol.activity.Canceller;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runs.pause.Pause;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Run;

@@ -1,8 +1,7 @@
 package dev.tasuki.workflows.interpreter;
 
-import dev.tasuki.attempt.RunReference;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.pause.Pause;
@@ -20,6 +19,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.runs.view.parts.OpenItems;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.workflows.interpreter.attempts.Attempts;

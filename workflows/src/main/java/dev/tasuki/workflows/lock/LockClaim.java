@@ -1,7 +1,7 @@
 package dev.tasuki.workflows.lock;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.tasuki.attempt.RunReference;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.lock.LockRequest;
 import java.time.Duration;
 import java.time.Instant;

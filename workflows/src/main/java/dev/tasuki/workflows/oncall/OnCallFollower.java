@@ -1,12 +1,12 @@
 package dev.tasuki.workflows.oncall;
 
 import dev.tasuki.configuration.LiveSettings;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.oncall.OnCallBoard;
 import dev.tasuki.runs.oncall.PagerShifts;
 import dev.tasuki.runs.oncall.ShiftRecord;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.temporal.client.WorkflowClient;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package dev.tasuki.workflows.pause;
 import static dev.tasuki.workflows.handler.InWorkflow.allowed;
 import static dev.tasuki.workflows.handler.InWorkflow.now;
 
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.incidents.model.RestrictedIds;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.pause.Pause;

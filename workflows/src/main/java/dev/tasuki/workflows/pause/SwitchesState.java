@@ -1,6 +1,6 @@
 package dev.tasuki.workflows.pause;
 
-import dev.tasuki.attempt.RunReference;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.values.message.Text;

@@ -1,10 +1,10 @@
 package dev.tasuki.workflows.payload;
 
 import com.google.protobuf.ByteString;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.payload.PayloadStoreException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.common.converter.DataConverterException;

@@ -1,6 +1,6 @@
 package dev.tasuki.workflows.payload;
 
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 
 /**
  * Thrown when a workflow task cannot read or store a payload. It is an {@code Error} because the

@@ -2,10 +2,8 @@ package dev.tasuki.workflows.review;
 
 import static dev.tasuki.workflows.handler.InWorkflow.allowed;
 
-import dev.tasuki.attempt.RunReference;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.notice.PageRequest;
 import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.protocol.policy.Quorum;
@@ -15,6 +13,8 @@ import dev.tasuki.runs.signed.BrokenGate;
 import dev.tasuki.runs.signed.ReviewRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.view.ReviewView;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.incident.IncidentWorkflow;
 import io.temporal.activity.ActivityOptions;

@@ -1,9 +1,9 @@
 package dev.tasuki.workflows.run;
 
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Announced;
 import dev.tasuki.protocol.activity.Announcement;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.view.ChatNotes;

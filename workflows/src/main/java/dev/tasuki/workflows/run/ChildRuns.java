@@ -1,12 +1,12 @@
 package dev.tasuki.workflows.run;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.Descent;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;

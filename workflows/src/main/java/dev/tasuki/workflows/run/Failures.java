@@ -1,7 +1,7 @@
 package dev.tasuki.workflows.run;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.FailureDetails;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.handler.InWorkflow;

@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.run;
 
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.protocol.activity.Descent;
 import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.protocol.attempt.RunReference;
 import io.temporal.workflow.Workflow;
 import io.temporal.workflow.WorkflowInfo;
 import java.time.Instant;

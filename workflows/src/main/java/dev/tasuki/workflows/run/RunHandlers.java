@@ -2,7 +2,6 @@ package dev.tasuki.workflows.run;
 
 import static dev.tasuki.workflows.handler.InWorkflow.allowed;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.protocol.lock.LockUpdate;
 import dev.tasuki.runs.signed.Answer;
@@ -16,6 +15,7 @@ import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.TakeRecord;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.loop.ItemSelection;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.Interpreter;
 import dev.tasuki.workflows.interpreter.protocol.Event;

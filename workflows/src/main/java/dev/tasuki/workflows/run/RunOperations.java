@@ -24,8 +24,8 @@ import java.util.Optional;
 
 /**
  * What can be asked of a run. A refused update fails with a message {@code CODE: text}, the code
- * being one of {@link dev.tasuki.problem.RunbookError#id}: sdk-java 1.38.0 keeps nothing else of a
- * validator's failure.
+ * being one of {@link dev.tasuki.values.error.RunbookError#id}: sdk-java 1.38.0 keeps nothing else
+ * of a validator's failure.
  */
 public interface RunOperations {
   String DECIDE = "decide";

@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.run;
 
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.RunAttribute;
 import dev.tasuki.runs.view.RunState;

@@ -1,11 +1,11 @@
 package dev.tasuki.workflows.run;
 
-import dev.tasuki.attempt.RunReference;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Mode;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.interpreter.Interpreter;

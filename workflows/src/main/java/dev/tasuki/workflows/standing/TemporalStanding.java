@@ -1,13 +1,13 @@
 package dev.tasuki.workflows.standing;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.standing.StandingRegistry;
 import dev.tasuki.runs.standing.StandingApproval;
 import dev.tasuki.runs.standing.StandingBoard;
 import dev.tasuki.runs.standing.StandingEvent;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.loop.ItemSelection;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.run.RunOperations;

@@ -1,9 +1,9 @@
 package dev.tasuki.workflows.targetcount;
 
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.CountedTargets;
 import dev.tasuki.protocol.activity.TargetClaim;
+import dev.tasuki.protocol.attempt.RunReference;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;
 import io.temporal.workflow.UpdateMethod;

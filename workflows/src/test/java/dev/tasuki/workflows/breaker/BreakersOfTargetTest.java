@@ -3,7 +3,6 @@ package dev.tasuki.workflows.breaker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.breaker.BreakerNotice;
 import dev.tasuki.protocol.breaker.BreakerTold;
@@ -18,6 +17,7 @@ import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.BreakerRecord;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.workflows.run.InProcessTemporal;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;

@@ -3,13 +3,13 @@ package dev.tasuki.workflows.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.failover.Replication;
 import dev.tasuki.protocol.failover.Witness;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.payload.PayloadFolder;
+import dev.tasuki.values.error.RunbookException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,6 @@ import static dev.tasuki.workflows.interpreter.SampleSteps.group;
 import static dev.tasuki.workflows.interpreter.SampleSteps.lastly;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runs.signed.BreakGlass;
@@ -19,6 +18,7 @@ import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.parts.CleanupStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.values.error.RunbookError;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

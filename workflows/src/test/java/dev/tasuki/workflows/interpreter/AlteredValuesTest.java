@@ -2,15 +2,15 @@ package dev.tasuki.workflows.interpreter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ExecutionReport;
+import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.runbook.check.RunbookChecker;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.values.altered.Alteration;
 import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.yaml.SourceText;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import java.util.List;

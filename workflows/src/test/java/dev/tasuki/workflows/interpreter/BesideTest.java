@@ -11,13 +11,13 @@ import static dev.tasuki.workflows.interpreter.SampleSteps.together;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.incidents.model.IncidentRun;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import java.time.Duration;

@@ -10,16 +10,16 @@ import static dev.tasuki.workflows.interpreter.SampleSteps.together;
 import static dev.tasuki.workflows.interpreter.SampleSteps.withChild;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.ChildMode;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.FinishOutcome;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.parts.RunProposal;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import java.time.Duration;
 import java.util.Map;

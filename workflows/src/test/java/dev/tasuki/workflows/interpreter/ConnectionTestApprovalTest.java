@@ -10,13 +10,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.kubernetes.traffic.TestConnection;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.ContainFirst;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.error.RunbookError;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

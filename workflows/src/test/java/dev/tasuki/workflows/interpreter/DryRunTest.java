@@ -9,14 +9,14 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.until;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.OnTimeout;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
+import dev.tasuki.values.error.RunbookError;
 import java.time.Duration;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,6 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.gated;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.notice.PageRequest;
@@ -17,6 +16,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import java.time.Duration;

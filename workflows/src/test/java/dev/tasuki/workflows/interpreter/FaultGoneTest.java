@@ -8,12 +8,12 @@ import static dev.tasuki.workflows.interpreter.SampleSteps.together;
 import static dev.tasuki.workflows.interpreter.SampleSteps.withGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -8,16 +8,16 @@ import static dev.tasuki.workflows.interpreter.SampleSteps.group;
 import static dev.tasuki.workflows.interpreter.SampleSteps.lastly;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.FinishOutcome;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.CleanUp;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepView;
+import dev.tasuki.values.error.RunbookError;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,6 @@ package dev.tasuki.workflows.interpreter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.FinishFinding;
 import dev.tasuki.runbook.definition.FinishOutcome;
 import dev.tasuki.runbook.definition.OnFailure;
@@ -10,6 +9,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.FixOrigin;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;

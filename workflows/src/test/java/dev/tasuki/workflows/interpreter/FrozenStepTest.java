@@ -4,7 +4,6 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.gated;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.pause.Frozen;
 import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.runbook.definition.Step;
@@ -12,6 +11,7 @@ import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.error.RunbookError;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

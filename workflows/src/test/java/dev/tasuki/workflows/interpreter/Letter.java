@@ -1,12 +1,12 @@
 package dev.tasuki.workflows.interpreter;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.TakeRecord;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import java.time.Instant;
 import java.util.function.BiConsumer;

@@ -1,6 +1,6 @@
 package dev.tasuki.workflows.interpreter;
 
-import dev.tasuki.attempt.RunReference;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.protocol.lock.LockUpdate;
 import dev.tasuki.workflows.interpreter.protocol.Event;

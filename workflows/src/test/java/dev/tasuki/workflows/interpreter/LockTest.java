@@ -8,7 +8,6 @@ import static dev.tasuki.workflows.interpreter.SampleSteps.locked;
 import static dev.tasuki.workflows.interpreter.SampleSteps.together;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.protocol.lock.LockUpdate;
 import dev.tasuki.runbook.definition.Step;
@@ -18,6 +17,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.RunLock;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.views.RunMarkdown;
 import java.time.Duration;

@@ -7,12 +7,12 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.timeout;
 import static dev.tasuki.workflows.interpreter.ScriptedCalls.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.attempt.ActionAnswer;
-import dev.tasuki.attempt.ProbeAnswer;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.attempt.ActionAnswer;
+import dev.tasuki.protocol.attempt.ProbeAnswer;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;

@@ -5,12 +5,12 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.onFailure;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.undoneBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.attempt.ProbeAnswer;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.attempt.ProbeAnswer;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,6 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.gatedGroup;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.DecisionRecord;
@@ -13,6 +12,7 @@ import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;

@@ -3,12 +3,12 @@ package dev.tasuki.workflows.interpreter;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.CancelledRun;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import java.time.Duration;
 import java.util.List;

@@ -5,9 +5,9 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.with;
 import static dev.tasuki.workflows.interpreter.SampleSteps.each;
 import static dev.tasuki.workflows.interpreter.SampleSteps.together;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.values.error.RunbookError;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -9,14 +9,14 @@ import static dev.tasuki.workflows.interpreter.SampleSteps.onPremise;
 import static dev.tasuki.workflows.interpreter.SampleSteps.withGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;

@@ -8,10 +8,10 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.with;
 import static dev.tasuki.workflows.interpreter.ScriptedCalls.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.parts.RunChange;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import java.time.Duration;
 import java.util.Map;

@@ -5,7 +5,6 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.gated;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.FinishOutcome;
 import dev.tasuki.runbook.definition.Phase;
 import dev.tasuki.runbook.definition.PhaseName;
@@ -14,6 +13,7 @@ import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.error.RunbookError;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

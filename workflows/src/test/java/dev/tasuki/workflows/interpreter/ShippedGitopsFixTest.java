@@ -3,9 +3,9 @@ package dev.tasuki.workflows.interpreter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Map;

@@ -2,13 +2,13 @@ package dev.tasuki.workflows.interpreter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.record.Mode;
+import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;

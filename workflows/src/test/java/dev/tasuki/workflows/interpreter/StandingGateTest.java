@@ -8,7 +8,6 @@ import static dev.tasuki.workflows.interpreter.SampleSteps.lastly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.standing.StandingClaim;
@@ -22,6 +21,7 @@ import dev.tasuki.runs.standing.StandingRecord;
 import dev.tasuki.runs.standing.StandingTerms;
 import dev.tasuki.runs.standing.ValueBound;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import java.time.Duration;

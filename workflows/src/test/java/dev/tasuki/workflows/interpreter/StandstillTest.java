@@ -4,8 +4,7 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.gated;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.runbook.definition.Step;
@@ -14,6 +13,7 @@ import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.Stopped;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;

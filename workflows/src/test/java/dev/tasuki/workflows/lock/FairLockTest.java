@@ -2,7 +2,7 @@ package dev.tasuki.workflows.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.attempt.RunReference;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.workflows.run.InProcessTemporal;
 import dev.tasuki.workflows.run.Looks;

@@ -2,11 +2,11 @@ package dev.tasuki.workflows.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.notice.Notice;
 import dev.tasuki.protocol.notice.NoticeRequest;
 import dev.tasuki.protocol.notice.NoticeTold;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.run.InProcessTemporal;
 import dev.tasuki.workflows.run.TestStubs;

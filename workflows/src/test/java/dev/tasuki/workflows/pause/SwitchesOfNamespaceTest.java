@@ -3,7 +3,7 @@ package dev.tasuki.workflows.pause;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.attempt.RunReference;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signature.SigningKeys;

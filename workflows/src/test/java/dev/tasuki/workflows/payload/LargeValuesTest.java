@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.as;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.OnFailure;
@@ -18,6 +17,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.workflows.interpreter.SampleRunbooks;
 import dev.tasuki.workflows.interpreter.SampleSteps;
 import dev.tasuki.workflows.run.OnTestServer;

@@ -5,10 +5,10 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.gated;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.interpreter.Copy;

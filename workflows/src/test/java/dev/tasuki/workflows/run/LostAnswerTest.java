@@ -3,10 +3,10 @@ package dev.tasuki.workflows.run;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.SampleRunbooks;
 import java.util.List;

@@ -2,8 +2,6 @@ package dev.tasuki.workflows.run;
 
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.lock.LockRequest;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.signature.Verifier;
@@ -13,6 +11,8 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.OpenApproval;

@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.tasuki.attempt.ActionAnswer;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.signature.HistoryKeys;
@@ -17,6 +16,7 @@ import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.RefusalLines;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.history.HistoryProtection;
 import dev.tasuki.workflows.interpreter.Copy;

@@ -6,7 +6,6 @@ import static dev.tasuki.workflows.interpreter.SampleSteps.group;
 import static dev.tasuki.workflows.interpreter.SampleSteps.locked;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.runs.signed.Answer;
@@ -16,6 +15,7 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.workflows.interpreter.SampleRunbooks;
 import io.temporal.api.enums.v1.EventType;
 import io.temporal.api.history.v1.HistoryEvent;

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.runbook.definition.FinishOutcome;
@@ -30,6 +29,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.Copy;
 import dev.tasuki.workflows.interpreter.SampleRunbooks;

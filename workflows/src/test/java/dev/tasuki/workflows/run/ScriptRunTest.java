@@ -5,9 +5,9 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.timeout;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.withScripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.error.RunbookError;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,6 @@
 package dev.tasuki.workflows.run;
 
-import dev.tasuki.attempt.ActionAnswer;
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Announced;
@@ -21,11 +17,15 @@ import dev.tasuki.protocol.activity.NextRead;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.protocol.attempt.ActionAnswer;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.attempt.Look;
 import dev.tasuki.protocol.lock.LockAnswer;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.protocol.pause.SwitchWaits;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import io.temporal.activity.Activity;
 import io.temporal.activity.DynamicActivity;

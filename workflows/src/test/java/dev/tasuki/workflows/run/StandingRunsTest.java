@@ -7,7 +7,6 @@ import static dev.tasuki.workflows.interpreter.SampleSteps.group;
 import static dev.tasuki.workflows.interpreter.SampleSteps.locked;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.pause.Frozen;
 import dev.tasuki.protocol.pause.Standstill;
@@ -19,6 +18,7 @@ import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.SampleRunbooks;
 import dev.tasuki.workflows.lock.LockWorkflow;
@@ -118,7 +118,7 @@ final class StandingRunsTest extends OnTestServer {
     RunView asks = await(stub(ID), view -> !view.open().approvals().isEmpty());
     start(LOCKED, NEXT, false);
     await(stub(NEXT), view -> view.open().locks().stream().anyMatch(lock -> lock.place() == 1));
-    assertThat(line(ID)).hasValue(RunLine.of(NowText.forLists(asks), List.of("prod-a/nodes")));
+    assertThat(line(ID)).hasValue(new RunLine(NowText.forLists(asks), List.of("prod-a/nodes")));
     assertThat(line(NEXT)).isEmpty();
   }
 
@@ -135,7 +135,7 @@ final class StandingRunsTest extends OnTestServer {
         await(
             stub(ID),
             view -> view.open().approvals().stream().anyMatch(it -> it.gate().equals("drain")));
-    RunLine released = RunLine.of(NowText.forLists(asks), List.of());
+    RunLine released = new RunLine(NowText.forLists(asks), List.of());
     while (!line(ID).equals(Optional.of(released))) {
       Looks.pause();
     }

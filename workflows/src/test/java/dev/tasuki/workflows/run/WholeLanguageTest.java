@@ -17,7 +17,6 @@ import static dev.tasuki.workflows.interpreter.SampleSteps.set;
 import static dev.tasuki.workflows.interpreter.SampleSteps.together;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.OnTimeout;
@@ -34,6 +33,7 @@ import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.workflows.interpreter.Copy;
 import dev.tasuki.workflows.interpreter.SampleRunbooks;
 import dev.tasuki.workflows.interpreter.SampleSteps;

@@ -1,10 +1,10 @@
 package dev.tasuki.activities.aws.action;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
-import dev.tasuki.attempt.ActionAnswer;
-import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
+import dev.tasuki.protocol.attempt.ActionAnswer;
+import dev.tasuki.protocol.attempt.ProbeAnswer;
 import dev.tasuki.values.json.Json;
 
 /**

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.aws.action;
 
 import dev.tasuki.activities.aws.call.AwsCalls;
-import dev.tasuki.activity.Attempt;
+import dev.tasuki.activities.handler.Attempt;
 import java.time.InstantSource;
 
 /** The dependencies shared by all typed AWS handlers. */

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.aws.call;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.net.URI;
 import java.util.Optional;
@@ -16,7 +16,7 @@ public interface AwsAccess {
    * and that the credentials are those of the approved account.
    *
    * @param reads for what the limits have to look up, such as tags
-   * @throws dev.tasuki.problem.RunbookException where the request may not be sent, or no
+   * @throws dev.tasuki.values.error.RunbookException where the request may not be sent, or no
    *     credentials can be had
    */
   AwsGrant grant(Attempt attempt, AwsCall call, RequestPurpose purpose, AwsCalls reads);

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.aws.call;
 
 import dev.tasuki.activities.dispatch.TargetFailure;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ProxyRefusal;

@@ -1,10 +1,10 @@
 package dev.tasuki.activities.aws.call;
 
-import dev.tasuki.activity.Attempt;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.secret.Secrets;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.Map;
 

@@ -2,7 +2,7 @@ package dev.tasuki.activities.aws.diagnosis;
 
 import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.aws.call.NoAwsAnswer;
-import dev.tasuki.activity.Attempt;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.catalogue.kubernetes.diagnosis.AwsResource;
 import dev.tasuki.diagnosis.aws.AwsFacts;
 import dev.tasuki.diagnosis.metrics.MetricRow;

@@ -2,8 +2,8 @@ package dev.tasuki.activities.aws.diagnosis;
 
 import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.aws.call.AwsError;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.catalogue.aws.DiagnoseAws;
 import dev.tasuki.diagnosis.aws.AwsFacts;
 import dev.tasuki.diagnosis.aws.AwsRules;

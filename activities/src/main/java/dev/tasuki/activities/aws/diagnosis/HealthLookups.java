@@ -5,7 +5,7 @@ import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.aws.call.AwsError;
 import dev.tasuki.activities.aws.call.JoinedPages;
-import dev.tasuki.activity.Attempt;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.catalogue.kubernetes.diagnosis.AwsResource;
 import dev.tasuki.diagnosis.aws.AwsFacts.HealthEvent;
 import dev.tasuki.values.message.ShortText;

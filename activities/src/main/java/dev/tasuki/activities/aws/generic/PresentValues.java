@@ -9,7 +9,7 @@ import dev.tasuki.catalogue.answer.AwsAnswers;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.catalogue.aws.operation.PresentRead;
 import dev.tasuki.catalogue.aws.operation.ReviewedRow;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;

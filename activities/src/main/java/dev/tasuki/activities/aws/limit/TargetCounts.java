@@ -8,7 +8,7 @@ public interface TargetCounts {
   /**
    * Counts a claim if it is within its limits.
    *
-   * @throws dev.tasuki.problem.RunbookException {@code TEMPORAL_UNREACHABLE}
+   * @throws dev.tasuki.values.error.RunbookException {@code TEMPORAL_UNREACHABLE}
    */
   TargetClaim.Totals claim(TargetClaim claim);
 }

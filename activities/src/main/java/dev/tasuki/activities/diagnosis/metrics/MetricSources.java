@@ -1,10 +1,10 @@
 package dev.tasuki.activities.diagnosis.metrics;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activities.systems.service.ServiceAddress;
 import dev.tasuki.activities.systems.service.ServiceConnector;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.configuration.systems.SystemKind;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Locale;

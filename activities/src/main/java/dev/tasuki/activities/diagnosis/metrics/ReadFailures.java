@@ -4,7 +4,7 @@ import dev.tasuki.activities.kubernetes.access.KubernetesFailures;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.problem.CauseText;
 import io.fabric8.kubernetes.client.KubernetesClientException;

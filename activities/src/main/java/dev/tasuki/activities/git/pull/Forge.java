@@ -1,8 +1,8 @@
 package dev.tasuki.activities.git.pull;
 
 import dev.tasuki.activities.git.RemoteRepository;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.systems.github.GithubRepository;
-import dev.tasuki.activity.Attempt;
 import java.util.Optional;
 
 /** The pull requests of one repository. */

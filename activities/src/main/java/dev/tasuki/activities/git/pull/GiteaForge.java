@@ -1,8 +1,8 @@
 package dev.tasuki.activities.git.pull;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemRequest;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.git.MergePullRequest;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.git.pull;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.systems.github.GithubRepository;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.git.MergePullRequest;
 import java.util.Map;
 import java.util.Optional;

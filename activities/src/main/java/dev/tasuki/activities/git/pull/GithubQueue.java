@@ -1,8 +1,8 @@
 package dev.tasuki.activities.git.pull;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.systems.github.GithubRepository;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.git.MergePullRequest;
 import java.util.Map;
 

@@ -1,9 +1,9 @@
 package dev.tasuki.activities.git.pull;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemRequest;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.git.MergePullRequest;
 import dev.tasuki.values.message.Text;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.tasuki.activities.git.pull;
 
-import dev.tasuki.activity.Attempt;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.catalogue.git.MergePullRequest;
 import dev.tasuki.protocol.activity.LeftOpen;
 import dev.tasuki.values.message.Text;

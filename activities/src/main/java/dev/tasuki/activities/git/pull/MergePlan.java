@@ -3,7 +3,7 @@ package dev.tasuki.activities.git.pull;
 import dev.tasuki.activities.git.ShortHash;
 import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.SystemFailure;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;

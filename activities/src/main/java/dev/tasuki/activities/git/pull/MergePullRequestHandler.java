@@ -2,9 +2,9 @@ package dev.tasuki.activities.git.pull;
 
 import dev.tasuki.activities.dispatch.CleaningHandler;
 import dev.tasuki.activities.git.GitRepositories;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.catalogue.git.MergePullRequest;

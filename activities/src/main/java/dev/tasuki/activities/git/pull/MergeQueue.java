@@ -1,6 +1,6 @@
 package dev.tasuki.activities.git.pull;
 
-import dev.tasuki.activity.Attempt;
+import dev.tasuki.activities.handler.Attempt;
 
 /** The merge queue of GitHub, or the merge train of GitLab, as one pull request meets it. */
 interface MergeQueue {

@@ -1,12 +1,12 @@
 package dev.tasuki.activities.git.pull;
 
 import dev.tasuki.activities.git.RemoteRepository;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.outbound.SystemFailure;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.catalogue.git.MergePullRequest;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.function.Predicate;

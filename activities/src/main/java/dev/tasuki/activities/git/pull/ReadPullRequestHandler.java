@@ -1,8 +1,8 @@
 package dev.tasuki.activities.git.pull;
 
 import dev.tasuki.activities.git.GitRepositories;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.catalogue.git.ReadPullRequest;
 import java.util.Locale;

@@ -7,7 +7,7 @@ import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.git.GitContracts;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import com.google.common.base.Suppliers;
 import dev.tasuki.activities.git.SourceTree;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.catalogue.git.Exclusion;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

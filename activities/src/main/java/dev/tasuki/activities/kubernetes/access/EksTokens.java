@@ -9,7 +9,7 @@ public interface EksTokens {
    * A new one.
    *
    * @param account name of the configured account whose identity signs; empty for the worker's own
-   * @throws dev.tasuki.problem.RunbookException when that identity cannot be had
+   * @throws dev.tasuki.values.error.RunbookException when that identity cannot be had
    */
   Token make(String account, Login.Eks login);
 

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.kubernetes.access;
 
 import dev.tasuki.activities.kubernetes.access.NeededRights.Right;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package dev.tasuki.activities.kubernetes.access;
 
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -2,7 +2,7 @@ package dev.tasuki.activities.kubernetes.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.AuthInfo;
 import io.fabric8.kubernetes.api.model.Cluster;

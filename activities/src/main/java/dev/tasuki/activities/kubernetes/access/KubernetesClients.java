@@ -1,11 +1,11 @@
 package dev.tasuki.activities.kubernetes.access;
 
-import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.configuration.targets.ArgoCdSettings;
 import dev.tasuki.configuration.targets.Guarded;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Mode;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Collection;

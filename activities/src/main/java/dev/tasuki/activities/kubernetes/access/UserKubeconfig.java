@@ -4,7 +4,7 @@ import static dev.tasuki.activities.kubernetes.access.Kubeconfigs.unusable;
 
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.targets.ClusterAccess;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;

@@ -1,13 +1,13 @@
 package dev.tasuki.activities.kubernetes.argocd;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.control.ApplicationPlace;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.view.Metadata;
 import dev.tasuki.activities.kubernetes.view.Tree;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.argocd.PauseAutosync;
+import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.List;

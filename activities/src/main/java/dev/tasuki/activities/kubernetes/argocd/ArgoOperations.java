@@ -1,16 +1,16 @@
 package dev.tasuki.activities.kubernetes.argocd;
 
+import dev.tasuki.activities.handler.ActionHandler.Outcome;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.activities.kubernetes.object.Conflicts;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.object.Resumed;
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
 import dev.tasuki.activities.kubernetes.view.Tree;
-import dev.tasuki.activity.ActionHandler.Outcome;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.argocd.OperationEnd;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;

@@ -2,11 +2,11 @@ package dev.tasuki.activities.kubernetes.argocd;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.object.Effects;
 import dev.tasuki.activities.kubernetes.view.Metadata;
 import dev.tasuki.activities.kubernetes.view.Tree;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.argocd.PauseAutosync;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;

@@ -1,9 +1,9 @@
 package dev.tasuki.activities.kubernetes.argocd;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.object.OneObject;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.argocd.EndPause;
 import dev.tasuki.values.message.Text;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.tasuki.activities.kubernetes.argocd;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.object.RunMark;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.argocd.ResumeAutosync.Input;
 import dev.tasuki.catalogue.argocd.ResumeAutosync.Output;
 import dev.tasuki.values.message.Text;

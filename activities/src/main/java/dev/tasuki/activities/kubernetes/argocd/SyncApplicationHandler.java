@@ -1,17 +1,17 @@
 package dev.tasuki.activities.kubernetes.argocd;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.object.Effects;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
 import dev.tasuki.activities.kubernetes.view.Tree;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.argocd.OperationEnd;
 import dev.tasuki.catalogue.argocd.SyncApplication;
 import dev.tasuki.catalogue.argocd.SyncApplication.Input;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.InstantSource;
 import java.util.ArrayList;

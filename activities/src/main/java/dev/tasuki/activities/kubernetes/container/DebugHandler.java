@@ -1,9 +1,9 @@
 package dev.tasuki.activities.kubernetes.container;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.object.ObjectHandler;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.kubernetes.DebugPod.Input;
 import dev.tasuki.catalogue.kubernetes.DebugPod.Output;
 import dev.tasuki.configuration.targets.PodWork;

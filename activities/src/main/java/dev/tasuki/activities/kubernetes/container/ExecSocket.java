@@ -1,8 +1,8 @@
 package dev.tasuki.activities.kubernetes.container;
 
 import dev.tasuki.activities.kubernetes.view.Tree;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,11 +1,11 @@
 package dev.tasuki.activities.kubernetes.container;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.object.Effects;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.catalogue.kubernetes.NetCheck;
 import dev.tasuki.catalogue.kubernetes.NetCheck.Input;
 import dev.tasuki.catalogue.kubernetes.NetCheck.Output;

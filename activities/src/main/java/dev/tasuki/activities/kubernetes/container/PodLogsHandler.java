@@ -1,16 +1,16 @@
 package dev.tasuki.activities.kubernetes.container;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.read.Listing;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.kubernetes.PodLogs.Input;
 import dev.tasuki.catalogue.kubernetes.PodLogs.Lines;
 import dev.tasuki.catalogue.kubernetes.PodLogs.Output;
 import dev.tasuki.catalogue.kubernetes.Written;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.altered.AlterationLog;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EphemeralContainer;

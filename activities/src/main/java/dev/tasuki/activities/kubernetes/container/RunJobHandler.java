@@ -1,10 +1,10 @@
 package dev.tasuki.activities.kubernetes.container;
 
 import dev.tasuki.activities.dispatch.CleaningHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import dev.tasuki.catalogue.kubernetes.RunJob.Input;
 import dev.tasuki.catalogue.kubernetes.RunJob.Output;

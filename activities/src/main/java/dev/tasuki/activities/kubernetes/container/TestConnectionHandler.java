@@ -1,10 +1,10 @@
 package dev.tasuki.activities.kubernetes.container;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.object.ObjectHandler;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.kubernetes.traffic.TestConnection;
 import dev.tasuki.catalogue.kubernetes.traffic.TestConnection.Input;
 import dev.tasuki.catalogue.kubernetes.traffic.TestConnection.Output;

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.kubernetes.drain;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
 import dev.tasuki.activities.kubernetes.view.PodFields;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode.Evicted;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;

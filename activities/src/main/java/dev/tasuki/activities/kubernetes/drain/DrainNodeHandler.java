@@ -1,17 +1,17 @@
 package dev.tasuki.activities.kubernetes.drain;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.node.Nodes;
 import dev.tasuki.activities.kubernetes.object.Effects;
 import dev.tasuki.activities.kubernetes.view.NodeFields;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode.Input;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode.Output;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;

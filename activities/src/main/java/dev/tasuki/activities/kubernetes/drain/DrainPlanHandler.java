@@ -1,10 +1,10 @@
 package dev.tasuki.activities.kubernetes.drain;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.node.Nodes;
 import dev.tasuki.activities.kubernetes.view.PodFields;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode;
 import dev.tasuki.catalogue.kubernetes.node.DrainPlan;
 import dev.tasuki.catalogue.kubernetes.node.DrainPlan.Input;

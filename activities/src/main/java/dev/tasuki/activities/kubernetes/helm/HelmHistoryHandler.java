@@ -1,11 +1,11 @@
 package dev.tasuki.activities.kubernetes.helm;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.activities.kubernetes.container.ToolJob;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.catalogue.helm.HelmHistory.Input;
 import dev.tasuki.catalogue.helm.HelmHistory.Output;
 import dev.tasuki.catalogue.helm.HelmHistory.Revision;

@@ -1,18 +1,18 @@
 package dev.tasuki.activities.kubernetes.mesh;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.activities.kubernetes.container.ToolJob;
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import dev.tasuki.catalogue.mesh.CheckMesh.Finding;
 import dev.tasuki.catalogue.mesh.CheckMesh.Input;
 import dev.tasuki.catalogue.mesh.CheckMesh.Output;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.Comparator;
 import java.util.List;

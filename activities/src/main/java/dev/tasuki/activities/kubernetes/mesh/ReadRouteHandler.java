@@ -1,5 +1,7 @@
 package dev.tasuki.activities.kubernetes.mesh;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.mesh.RouteKind.Backend;
 import dev.tasuki.activities.kubernetes.read.ApiPaths;
@@ -8,16 +10,14 @@ import dev.tasuki.activities.kubernetes.view.FlatFields;
 import dev.tasuki.activities.kubernetes.view.ManagingTools;
 import dev.tasuki.activities.kubernetes.view.PodFields;
 import dev.tasuki.activities.kubernetes.view.Tree;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.kubernetes.ManagedBy;
 import dev.tasuki.catalogue.mesh.ReadRoute.Destination;
 import dev.tasuki.catalogue.mesh.ReadRoute.Input;
 import dev.tasuki.catalogue.mesh.ReadRoute.Output;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.altered.AlterationLog;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;

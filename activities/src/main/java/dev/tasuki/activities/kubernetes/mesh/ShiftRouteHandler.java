@@ -1,5 +1,7 @@
 package dev.tasuki.activities.kubernetes.mesh;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.mesh.RouteKind.Backend;
 import dev.tasuki.activities.kubernetes.object.ChangedFields;
@@ -8,13 +10,11 @@ import dev.tasuki.activities.kubernetes.object.ObjectHandler;
 import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.mesh.ShiftRoute;
 import dev.tasuki.catalogue.mesh.ShiftRoute.Input;
 import dev.tasuki.catalogue.mesh.ShiftRoute.Output;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.tasuki.activities.kubernetes.node;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.object.OneObject;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import io.fabric8.kubernetes.api.model.Node;

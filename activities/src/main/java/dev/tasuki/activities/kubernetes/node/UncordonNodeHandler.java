@@ -1,11 +1,11 @@
 package dev.tasuki.activities.kubernetes.node;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.object.ObjectHandler;
 import dev.tasuki.activities.kubernetes.object.RunMark;
 import dev.tasuki.activities.kubernetes.view.NodeFields;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.kubernetes.node.UncordonNode.Input;
 import dev.tasuki.catalogue.kubernetes.node.UncordonNode.Output;
 import dev.tasuki.values.message.Text;

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.kubernetes.node;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 
 /** Creates short-lived presigned URLs for uploading one object. */

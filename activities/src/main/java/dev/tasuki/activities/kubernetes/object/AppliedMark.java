@@ -2,10 +2,10 @@ package dev.tasuki.activities.kubernetes.object;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.kubernetes.view.ChangeMark;
 import dev.tasuki.activities.kubernetes.view.Metadata;
 import dev.tasuki.activities.kubernetes.view.ObjectDifferences;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.values.json.Json;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.List;

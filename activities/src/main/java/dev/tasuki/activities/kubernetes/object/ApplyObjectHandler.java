@@ -1,18 +1,18 @@
 package dev.tasuki.activities.kubernetes.object;
 
+import dev.tasuki.activities.handler.ActionHandler.Outcome;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.view.ObjectDifferences;
 import dev.tasuki.activities.kubernetes.view.Tree;
-import dev.tasuki.activity.ActionHandler.Outcome;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.kubernetes.ApplyObject;
 import dev.tasuki.catalogue.kubernetes.ApplyObject.Input;
 import dev.tasuki.catalogue.kubernetes.ApplyObject.Output;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;

@@ -1,12 +1,12 @@
 package dev.tasuki.activities.kubernetes.object;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.control.Control;
 import dev.tasuki.activities.kubernetes.control.ControllerSearch;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.Look;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Mode;
+import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -1,10 +1,10 @@
 package dev.tasuki.activities.kubernetes.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.view.FlatObjects;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.argocd.SyncApplication;
 import dev.tasuki.catalogue.kubernetes.GetObject.Input;
 import dev.tasuki.catalogue.kubernetes.Kind;

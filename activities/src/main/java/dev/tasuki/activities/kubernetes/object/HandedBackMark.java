@@ -1,7 +1,7 @@
 package dev.tasuki.activities.kubernetes.object;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.kubernetes.view.Metadata;
-import dev.tasuki.activity.Attempt;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.kubernetes.object;
 
 import dev.tasuki.catalogue.kubernetes.Kind;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 
 /** Kinds by their names in inputs. */

@@ -1,13 +1,12 @@
 package dev.tasuki.activities.kubernetes.object;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.control.ApplicationSearch;
 import dev.tasuki.activities.kubernetes.read.ApiPaths;
 import dev.tasuki.activities.kubernetes.read.ObjectReads;
 import dev.tasuki.activities.kubernetes.view.FlatObjects;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
-import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.argocd.SyncApplication;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.ListObjects.Input;
@@ -15,8 +14,9 @@ import dev.tasuki.catalogue.kubernetes.ListObjects.Output;
 import dev.tasuki.catalogue.kubernetes.ReviewedKinds;
 import dev.tasuki.catalogue.kubernetes.object.CustomObject;
 import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;

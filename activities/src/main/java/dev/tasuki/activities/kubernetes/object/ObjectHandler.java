@@ -1,7 +1,7 @@
 package dev.tasuki.activities.kubernetes.object;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.PreparingHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.PreparingHandler;
 import java.util.function.Supplier;
 
 /** Changes objects on the condition that they are as they were read; prepares anew if not. */

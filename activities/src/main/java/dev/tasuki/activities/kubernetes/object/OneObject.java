@@ -1,6 +1,8 @@
 package dev.tasuki.activities.kubernetes.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.activities.kubernetes.access.Identity;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.control.ApplicationPlace;
@@ -8,12 +10,10 @@ import dev.tasuki.activities.kubernetes.control.ApplicationSearch;
 import dev.tasuki.activities.kubernetes.control.Controller;
 import dev.tasuki.activities.kubernetes.read.ApiPaths;
 import dev.tasuki.activities.kubernetes.read.ObjectReads;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.answer.CredentialMasking;
 import dev.tasuki.catalogue.argocd.SyncApplication;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;

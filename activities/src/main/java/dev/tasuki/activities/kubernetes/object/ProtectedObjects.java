@@ -1,12 +1,12 @@
 package dev.tasuki.activities.kubernetes.object;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
-import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.ReviewedKind;
 import dev.tasuki.configuration.targets.Guarded;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;

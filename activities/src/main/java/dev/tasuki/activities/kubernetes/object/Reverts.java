@@ -1,11 +1,11 @@
 package dev.tasuki.activities.kubernetes.object;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.kubernetes.control.Controller;
 import dev.tasuki.activities.kubernetes.control.ControllerSearch;
 import dev.tasuki.activities.kubernetes.view.ChangeMark;
 import dev.tasuki.activities.kubernetes.view.Metadata;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -1,6 +1,6 @@
 package dev.tasuki.activities.kubernetes.object;
 
-import dev.tasuki.attempt.RunReference;
+import dev.tasuki.protocol.attempt.RunReference;
 
 /** How a run marks what it has changed, so that it alone takes it back. */
 public final class RunMark {

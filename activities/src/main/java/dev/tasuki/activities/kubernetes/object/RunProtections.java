@@ -1,15 +1,15 @@
 package dev.tasuki.activities.kubernetes.object;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.argocd.PauseAutosync;
 import dev.tasuki.catalogue.kubernetes.QuarantinePods;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import dev.tasuki.catalogue.kubernetes.node.TaintNode;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;

@@ -1,13 +1,13 @@
 package dev.tasuki.activities.kubernetes.pod;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.object.Conflicts;
 import dev.tasuki.activities.kubernetes.object.ObjectHandler;
 import dev.tasuki.activities.kubernetes.read.Listing;
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
 import dev.tasuki.activities.kubernetes.view.Tree;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.kubernetes.QuarantinePods;
 import dev.tasuki.catalogue.kubernetes.ReleasePods.Input;
 import dev.tasuki.catalogue.kubernetes.ReleasePods.Output;

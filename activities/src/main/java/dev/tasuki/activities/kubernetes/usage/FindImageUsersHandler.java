@@ -1,17 +1,17 @@
 package dev.tasuki.activities.kubernetes.usage;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.object.ProtectedObjects;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
-import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.kubernetes.usage.FindImageUsers.Input;
 import dev.tasuki.catalogue.kubernetes.usage.FindImageUsers.Output;
 import dev.tasuki.catalogue.kubernetes.usage.FindImageUsers.Use;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
+import dev.tasuki.protocol.attempt.ActionCall;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

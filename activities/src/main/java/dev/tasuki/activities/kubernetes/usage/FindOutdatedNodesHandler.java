@@ -1,9 +1,9 @@
 package dev.tasuki.activities.kubernetes.usage;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.object.ProtectedObjects;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.kubernetes.usage.FindOutdatedNodes.Claim;
 import dev.tasuki.catalogue.kubernetes.usage.FindOutdatedNodes.Input;
 import dev.tasuki.catalogue.kubernetes.usage.FindOutdatedNodes.OnFargate;

@@ -1,10 +1,10 @@
 package dev.tasuki.activities.kubernetes.usage;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.view.PodSecrets;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.kubernetes.usage.FindUsers.Input;
 import dev.tasuki.catalogue.kubernetes.usage.FindUsers.Output;
 import dev.tasuki.diagnosis.snapshot.Pod;

@@ -1,9 +1,9 @@
 package dev.tasuki.activities.kubernetes.usage;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.kubernetes.usage.FindVariable.Input;
 import dev.tasuki.catalogue.kubernetes.usage.FindVariable.Output;
 import dev.tasuki.catalogue.kubernetes.usage.FindVariable.Place;

@@ -2,8 +2,8 @@ package dev.tasuki.activities.kubernetes.workload;
 
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.catalogue.kubernetes.workload.SetResources;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.tasuki.activities.kubernetes.workload;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.read.Listing;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
 import dev.tasuki.activities.kubernetes.view.ManagingTools;
 import dev.tasuki.activities.kubernetes.view.PodFields;
 import dev.tasuki.activities.kubernetes.view.Tree;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.kubernetes.object.LabelSelectors;
 import dev.tasuki.catalogue.kubernetes.workload.InspectWorkload.Blocking;
 import dev.tasuki.catalogue.kubernetes.workload.InspectWorkload.Input;

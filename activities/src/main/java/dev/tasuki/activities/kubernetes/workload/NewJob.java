@@ -1,11 +1,11 @@
 package dev.tasuki.activities.kubernetes.workload;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.view.Tree;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.kubernetes.workload.StartCronJob;
 import dev.tasuki.catalogue.kubernetes.workload.StartCronJob.Output;
 import dev.tasuki.values.json.Json;

@@ -1,5 +1,6 @@
 package dev.tasuki.activities.kubernetes.workload;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.kubernetes.object.Effects;
 import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.object.Resumed;
@@ -8,11 +9,10 @@ import dev.tasuki.activities.kubernetes.object.RunMark;
 import dev.tasuki.activities.kubernetes.view.ChangeMark;
 import dev.tasuki.activities.kubernetes.view.Metadata;
 import dev.tasuki.activities.kubernetes.view.Tree;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;
 import dev.tasuki.diagnosis.change.Revision;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;

@@ -1,5 +1,7 @@
 package dev.tasuki.activities.kubernetes.workload;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.object.OneObject;
@@ -7,8 +9,6 @@ import dev.tasuki.activities.kubernetes.read.Listing;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
 import dev.tasuki.activities.kubernetes.view.Metadata;
 import dev.tasuki.activities.kubernetes.view.PodFields;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.kubernetes.workload.RolloutStatus.Input;
 import dev.tasuki.catalogue.kubernetes.workload.RolloutStatus.Output;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;

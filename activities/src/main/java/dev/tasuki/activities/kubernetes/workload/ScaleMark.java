@@ -1,6 +1,7 @@
 package dev.tasuki.activities.kubernetes.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.kubernetes.object.Conflicts;
 import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.object.OneObject;
@@ -8,7 +9,6 @@ import dev.tasuki.activities.kubernetes.object.Reverts;
 import dev.tasuki.activities.kubernetes.view.ChangeMark;
 import dev.tasuki.activities.kubernetes.view.Metadata;
 import dev.tasuki.activities.kubernetes.view.Tree;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;

@@ -1,12 +1,12 @@
 package dev.tasuki.activities.kubernetes.workload;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.object.Reverts;
 import dev.tasuki.activities.kubernetes.read.Listing;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
 import dev.tasuki.activities.kubernetes.view.PodFields;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.kubernetes.workload.WorkloadHealth.Input;
 import dev.tasuki.catalogue.kubernetes.workload.WorkloadHealth.Output;
 import dev.tasuki.catalogue.kubernetes.workload.WorkloadHealth.Words;

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.script.host;
 
 import dev.tasuki.activities.aws.call.AwsCalls;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.script.ListHosts;
 import dev.tasuki.configuration.runner.JobRunner;
@@ -12,8 +12,8 @@ import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.runner.SshRunner;
 import dev.tasuki.configuration.runner.SsmRunner;
 import dev.tasuki.configuration.runner.UserSshRunner;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.util.Collections;

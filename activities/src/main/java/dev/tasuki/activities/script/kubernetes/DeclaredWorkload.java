@@ -2,8 +2,8 @@ package dev.tasuki.activities.script.kubernetes;
 
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.catalogue.kubernetes.object.LabelSelectors;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.Container;

@@ -1,6 +1,7 @@
 package dev.tasuki.activities.script.kubernetes;
 
 import com.google.common.collect.Streams;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.Reservation;
@@ -8,14 +9,13 @@ import dev.tasuki.activities.script.ScriptLaunch;
 import dev.tasuki.activities.script.ScriptObservation;
 import dev.tasuki.activities.script.ScriptPlace;
 import dev.tasuki.activities.script.shell.ShellPlace;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.configuration.runner.JobRunner;
 import dev.tasuki.configuration.runner.PodRunner;
 import dev.tasuki.configuration.runner.RunnerGrant;
 import dev.tasuki.configuration.runner.RunnerWorkload;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.binding.BoundPart;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.script.kubernetes;
 
 import dev.tasuki.activities.script.Reservation;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

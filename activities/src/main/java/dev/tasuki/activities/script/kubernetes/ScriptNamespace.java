@@ -1,5 +1,6 @@
 package dev.tasuki.activities.script.kubernetes;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.kubernetes.access.Identity;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.access.SelfReview;
@@ -8,13 +9,12 @@ import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.object.ProtectedObjects;
 import dev.tasuki.activities.kubernetes.read.Listing;
 import dev.tasuki.activities.kubernetes.view.Tree;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.script.ReadScript;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.configuration.runner.RunnerWorkload;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.script.secret.HandedSecrets;
 import dev.tasuki.activities.script.secret.RunSecrets;
 import dev.tasuki.activities.script.secret.SecretMask;
 import dev.tasuki.activities.script.secret.StepSecrets;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.script.DeclaredOutput;
+import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.protocol.journal.RunEntries;

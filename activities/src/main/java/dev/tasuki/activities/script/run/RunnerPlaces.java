@@ -1,6 +1,7 @@
 package dev.tasuki.activities.script.run;
 
 import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.script.ScriptPlace;
@@ -10,7 +11,6 @@ import dev.tasuki.activities.script.local.UserSshPlaces;
 import dev.tasuki.activities.script.ssh.SshPlaces;
 import dev.tasuki.activities.script.ssh.SshShells;
 import dev.tasuki.activities.script.ssm.SsmPlace;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptInput;
 import dev.tasuki.configuration.runner.JobRunner;

@@ -1,17 +1,17 @@
 package dev.tasuki.activities.script.run;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.script.CarriedFile;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.script.ScriptInput;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.RunEntries;
 import dev.tasuki.runs.file.FileHolder;
 import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.runs.file.RunFile;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.FileReference;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.tasuki.activities.script.run;
 
 import dev.tasuki.activities.script.Reservation;
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.Execution;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 

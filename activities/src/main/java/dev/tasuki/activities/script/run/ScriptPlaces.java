@@ -1,7 +1,7 @@
 package dev.tasuki.activities.script.run;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.script.ScriptPlace;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.script.ScriptInput;
 import dev.tasuki.configuration.runner.RunnerGrant;
 

@@ -1,9 +1,9 @@
 package dev.tasuki.activities.script.run;
 
+import dev.tasuki.activities.handler.ActionHandler;
 import dev.tasuki.activities.script.output.ScriptRecorder;
 import dev.tasuki.activities.script.secret.ScriptSecrets;
 import dev.tasuki.activities.trust.RunnerAccess;
-import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.catalogue.script.ReadScript;
 import dev.tasuki.catalogue.script.RunScript;
 import java.util.List;

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.RunReference;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.output.ScriptLogs;
 import dev.tasuki.runs.payload.SharedStore;
 import dev.tasuki.runs.signature.HistoryKey;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;

@@ -15,9 +15,9 @@ public interface RemoteShell extends AutoCloseable {
    * @param program may contain secrets, so it belongs in no log or message
    * @param beforeSending runs once the connection is ready, directly before the first byte of the
    *     program is written. If it throws, nothing is written, and the exception is passed on
-   * @throws dev.tasuki.problem.RunbookException with {@code OUTCOME_UNKNOWN} if the connection ends
-   *     or the time runs out after a byte may have been written. Any other code means that nothing
-   *     was written: {@code TARGET_UNSENT} if the place cannot be reached now, and {@code
+   * @throws dev.tasuki.values.error.RunbookException with {@code OUTCOME_UNKNOWN} if the connection
+   *     ends or the time runs out after a byte may have been written. Any other code means that
+   *     nothing was written: {@code TARGET_UNSENT} if the place cannot be reached now, and {@code
    *     TARGET_NOT_FOUND} only if it is gone for good, such as a deleted pod
    */
   ShellResult run(byte[] program, Duration timeout, Runnable beforeSending);

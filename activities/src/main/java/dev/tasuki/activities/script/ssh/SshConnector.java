@@ -2,8 +2,8 @@ package dev.tasuki.activities.script.ssh;
 
 import com.google.common.util.concurrent.Striped;
 import dev.tasuki.activities.outbound.AddressGuard;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,8 +2,8 @@ package dev.tasuki.activities.script.ssh;
 
 import dev.tasuki.activities.script.host.TaggedInstances;
 import dev.tasuki.configuration.runner.SshRunner;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;

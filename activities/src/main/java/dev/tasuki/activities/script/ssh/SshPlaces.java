@@ -2,12 +2,12 @@ package dev.tasuki.activities.script.ssh;
 
 import com.google.common.base.Suppliers;
 import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.ScriptPlace;
 import dev.tasuki.activities.script.host.TaggedInstances;
 import dev.tasuki.activities.script.shell.ShellLimits;
 import dev.tasuki.activities.script.shell.ShellPlace;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.configuration.runner.RunnerGrant;
 import dev.tasuki.configuration.runner.RunnerIdentity;
 import dev.tasuki.configuration.runner.SshRunner;

@@ -2,8 +2,8 @@ package dev.tasuki.activities.script.ssh;
 
 import dev.tasuki.activities.script.shell.RemoteShell;
 import dev.tasuki.activities.script.shell.ShellResult;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.io.InterruptedIOException;

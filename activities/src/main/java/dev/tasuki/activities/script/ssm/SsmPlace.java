@@ -1,6 +1,7 @@
 package dev.tasuki.activities.script.ssm;
 
 import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.Reservation;
 import dev.tasuki.activities.script.ScriptLaunch;
@@ -11,7 +12,6 @@ import dev.tasuki.activities.script.shell.RemoteShell;
 import dev.tasuki.activities.script.shell.ShellLimits;
 import dev.tasuki.activities.script.shell.ShellPlace;
 import dev.tasuki.activities.script.ssm.EncryptedShell.Use;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.configuration.runner.RunnerGrant;
 import dev.tasuki.configuration.runner.RunnerIdentity;
 import dev.tasuki.configuration.runner.SsmRunner;

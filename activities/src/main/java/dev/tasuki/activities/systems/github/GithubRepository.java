@@ -5,7 +5,7 @@ import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activities.outbound.SystemRequest;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.util.Map;
 import java.util.Optional;

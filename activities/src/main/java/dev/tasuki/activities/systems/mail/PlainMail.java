@@ -1,10 +1,10 @@
 package dev.tasuki.activities.systems.mail;
 
 import dev.tasuki.activities.outbound.OutsideText;
-import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.systems.SendMail;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;

@@ -1,11 +1,11 @@
 package dev.tasuki.activities.systems.monitoring;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.outbound.SystemAnswer;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
-import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.alert.AlertState.Input;
 import dev.tasuki.catalogue.alert.AlertState.Output;
+import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.runs.signed.AlertOrigin;
 import java.time.Instant;
 import java.util.List;

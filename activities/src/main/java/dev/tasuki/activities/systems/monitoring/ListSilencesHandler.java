@@ -1,8 +1,8 @@
 package dev.tasuki.activities.systems.monitoring;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.outbound.OutsideText;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.alert.ListSilences.Input;
 import dev.tasuki.catalogue.alert.ListSilences.Lasting;
 import dev.tasuki.catalogue.alert.ListSilences.Output;

@@ -1,10 +1,10 @@
 package dev.tasuki.activities.systems.monitoring;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemRequest;
 import dev.tasuki.activities.outbound.Systems;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.systems.SystemKind;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package dev.tasuki.activities.systems.monitoring;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.outbound.SystemAnswer;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.alert.QueryAlerts.Alert;
 import dev.tasuki.catalogue.alert.QueryAlerts.Input;
 import dev.tasuki.catalogue.alert.QueryAlerts.Output;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.altered.AlterationLog;
 import java.util.List;
 

@@ -1,16 +1,16 @@
 package dev.tasuki.activities.systems.monitoring;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemRequest;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.alert.QueryPrometheus.Input;
 import dev.tasuki.catalogue.alert.QueryPrometheus.Output;
 import dev.tasuki.catalogue.alert.QueryPrometheus.Sample;
 import dev.tasuki.configuration.systems.SystemKind;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;

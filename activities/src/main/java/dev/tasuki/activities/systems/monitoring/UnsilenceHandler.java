@@ -1,9 +1,9 @@
 package dev.tasuki.activities.systems.monitoring;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.activities.outbound.SystemAnswer;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.catalogue.alert.Unsilence.Input;
 import dev.tasuki.catalogue.alert.Unsilence.Output;
 import dev.tasuki.values.message.Text;

@@ -1,14 +1,14 @@
 package dev.tasuki.activities.systems.pager;
 
 import com.google.common.base.Suppliers;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.outbound.AddressGuard;
 import dev.tasuki.activities.outbound.OutboundHttp;
 import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.SystemClient;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.configuration.outbound.Outbound;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;

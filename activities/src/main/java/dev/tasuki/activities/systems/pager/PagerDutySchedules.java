@@ -5,9 +5,9 @@ import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activities.outbound.SystemRequest;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.configuration.policy.OnCallSchedule.InPagerDuty;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.oncall.OnCallBoard;
 import dev.tasuki.runs.oncall.PagerShifts;
+import dev.tasuki.values.error.RunbookError;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -32,7 +32,7 @@ public record PagerDutySchedules(Systems systems) {
    * The final schedule, which has PagerDuty's overrides. The range is whole days, since PagerDuty
    * cuts the first and last shift to it and the answer should change only when the schedule does.
    *
-   * @throws SystemFailure or {@link dev.tasuki.problem.RunbookException} if it cannot be read
+   * @throws SystemFailure or {@link dev.tasuki.values.error.RunbookException} if it cannot be read
    */
   public PagerShifts read(InPagerDuty schedule, Instant now) {
     PagerDutyIncidents api =

@@ -1,18 +1,18 @@
 package dev.tasuki.activities.systems.pager;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.systems.pager.PagerDutyEvents.Event;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
-import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.systems.PagerEvent.Input;
 import dev.tasuki.catalogue.systems.PagerEvent.Output;
 import dev.tasuki.configuration.systems.SystemKind;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,9 +1,9 @@
 package dev.tasuki.activities.systems.pager;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.Systems;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.systems.PagerIncident.Input;
 import dev.tasuki.catalogue.systems.PagerIncident.Output;
 import dev.tasuki.configuration.systems.NamedSystem;

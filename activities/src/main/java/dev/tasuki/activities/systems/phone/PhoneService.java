@@ -1,6 +1,6 @@
 package dev.tasuki.activities.systems.phone;
 
-import dev.tasuki.activity.Attempt;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.catalogue.systems.CallPhone;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.systems.phone;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.SystemClient;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.systems.CallPhone;
 import java.util.Map;
 import java.util.Optional;

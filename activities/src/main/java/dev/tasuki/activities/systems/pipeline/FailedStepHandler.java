@@ -1,17 +1,17 @@
 package dev.tasuki.activities.systems.pipeline;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.systems.github.GithubRepository;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.pipeline.ReadFailedStep.Input;
 import dev.tasuki.catalogue.pipeline.ReadFailedStep.Output;
 import dev.tasuki.configuration.systems.SystemKind;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

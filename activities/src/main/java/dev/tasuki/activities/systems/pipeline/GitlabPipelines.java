@@ -1,10 +1,10 @@
 package dev.tasuki.activities.systems.pipeline;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.outbound.StepMarks;
 import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemRequest;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.pipeline.RunPipeline.Input;
 import dev.tasuki.catalogue.pipeline.RunPipeline.Output;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.tasuki.activities.systems.pipeline;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.outbound.SystemFailure;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.pipeline.RunPipeline.Input;
 import dev.tasuki.catalogue.pipeline.RunPipeline.Output;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package dev.tasuki.activities.systems.ticket;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.activities.outbound.StepMarks;
 import dev.tasuki.activities.outbound.SystemRequest;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
-import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.systems.CreateTicket.Input;
 import dev.tasuki.catalogue.systems.CreateTicket.Output;
+import dev.tasuki.protocol.attempt.ProbeAnswer;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.systems.ticket;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.outbound.StepMarks;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.systems.FindTickets.FoundTicket;
 import dev.tasuki.catalogue.systems.FindTickets.Input;
 import dev.tasuki.catalogue.systems.FindTickets.Output;

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.systems.ticket;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.catalogue.systems.GetTicket.Input;
 import dev.tasuki.catalogue.systems.GetTicket.Output;
 

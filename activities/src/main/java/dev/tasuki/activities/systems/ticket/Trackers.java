@@ -1,13 +1,13 @@
 package dev.tasuki.activities.systems.ticket;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.systems.github.GithubRepository;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.systems.CreateTicket;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.systems.SystemKind;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,17 +1,17 @@
 package dev.tasuki.activities.systems.ticket;
 
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.activities.outbound.StepMarks;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activities.outbound.SystemRequest;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.systems.UpdateTicket.Input;
 import dev.tasuki.catalogue.systems.UpdateTicket.Output;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;

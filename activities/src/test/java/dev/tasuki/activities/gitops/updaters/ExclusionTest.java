@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.activities.git.SourceTree;
 import dev.tasuki.catalogue.git.Exclusion;
 import dev.tasuki.catalogue.git.Exclusion.Program;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.tasuki.activities.dispatch.NetworkFailures;
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.configuration.targets.ClusterSettings;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -10,7 +10,7 @@ import dev.tasuki.activities.dispatch.ChangedTarget.Then;
 import dev.tasuki.activities.kubernetes.access.FakeCluster;
 import dev.tasuki.activities.kubernetes.access.Recordings;
 import dev.tasuki.activities.kubernetes.node.ChangedNodes;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Stream;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.dispatch.Calls;
 import dev.tasuki.activities.dispatch.RecordingAttempt;
+import dev.tasuki.activities.handler.ActionHandler.Outcome;
 import dev.tasuki.activities.kubernetes.access.FakeCluster;
-import dev.tasuki.activity.ActionHandler.Outcome;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import dev.tasuki.catalogue.kubernetes.node.UncordonNode;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 

@@ -14,7 +14,7 @@ import dev.tasuki.catalogue.kubernetes.object.FlatEvent;
 import dev.tasuki.catalogue.kubernetes.object.FlatNode;
 import dev.tasuki.catalogue.kubernetes.object.FlatPod;
 import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import java.time.Instant;
 import java.util.List;

@@ -9,7 +9,7 @@ import dev.tasuki.activities.dispatch.RecordingAttempt;
 import dev.tasuki.activities.kubernetes.access.FakeCluster;
 import dev.tasuki.activities.kubernetes.access.Recordings;
 import dev.tasuki.catalogue.kubernetes.WaitFor;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.util.TreeMap;

@@ -4,7 +4,7 @@ import static dev.tasuki.activities.dispatch.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;

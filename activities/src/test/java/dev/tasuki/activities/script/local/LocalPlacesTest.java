@@ -10,7 +10,7 @@ import dev.tasuki.activities.script.ScriptState;
 import dev.tasuki.configuration.local.AwsCaller;
 import dev.tasuki.configuration.local.LocalRun;
 import dev.tasuki.configuration.runner.LocalRunner;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

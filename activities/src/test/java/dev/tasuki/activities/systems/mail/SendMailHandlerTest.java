@@ -14,7 +14,7 @@ import dev.tasuki.activities.probe.RawServer;
 import dev.tasuki.activities.recipient.Addressees;
 import dev.tasuki.activities.shipped.InstallationHandlers;
 import dev.tasuki.catalogue.systems.SendMail;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import jakarta.mail.internet.MimeMessage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.tasuki.catalogue.declared;
 
 import dev.tasuki.catalogue.ContractSchema.Input;
 import dev.tasuki.catalogue.value.InputLimits;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.type.DurationText;

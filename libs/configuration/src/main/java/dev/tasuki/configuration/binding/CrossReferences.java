@@ -1,7 +1,7 @@
 package dev.tasuki.configuration.binding;
 
 import dev.tasuki.incidents.model.IncidentView;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;

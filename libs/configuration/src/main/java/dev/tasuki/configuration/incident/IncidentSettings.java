@@ -2,8 +2,8 @@ package dev.tasuki.configuration.incident;
 
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.incidents.rule.IncidentRules;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.VisibleText;

@@ -1,9 +1,9 @@
 package dev.tasuki.configuration.installation;
 
 import dev.tasuki.catalogue.answer.Masks;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.TerminalLanguage;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;

@@ -24,7 +24,8 @@ public record HistorySettings(String current, List<Known> known, Optional<Instan
   /**
    * The keys themselves.
    *
-   * @throws dev.tasuki.problem.RunbookException {@code KEY_UNUSABLE}, {@code SECRET_UNRESOLVED}
+   * @throws dev.tasuki.values.error.RunbookException {@code KEY_UNUSABLE}, {@code
+   *     SECRET_UNRESOLVED}
    */
   public HistoryKeys resolve(Secrets secrets) {
     List<HistoryKey> keys =

@@ -5,7 +5,7 @@ import dev.tasuki.configuration.binding.CrossReferences;
 import dev.tasuki.configuration.binding.SortedMaps;
 import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.secret.SecretReference;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode;

@@ -6,7 +6,7 @@ import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.declared.ActionOrigin;
 import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.catalogue.declared.UndoLinks;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;

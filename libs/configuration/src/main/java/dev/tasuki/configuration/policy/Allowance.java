@@ -1,6 +1,6 @@
 package dev.tasuki.configuration.policy;
 
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.util.List;
 
 /**

@@ -9,7 +9,7 @@ import dev.tasuki.configuration.policy.ApiSettings.Claims;
 import dev.tasuki.configuration.policy.ApiSettings.Client;
 import dev.tasuki.configuration.policy.ApiSettings.Issuer;
 import dev.tasuki.configuration.systems.PrivateUrls;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode.Entry;
 import dev.tasuki.values.yaml.YamlNode.Scalar;

@@ -1,7 +1,7 @@
 package dev.tasuki.configuration.policy;
 
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.FreezeRecord;
+import dev.tasuki.runs.start.Target;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;

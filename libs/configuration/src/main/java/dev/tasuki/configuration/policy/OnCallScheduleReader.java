@@ -8,7 +8,7 @@ import dev.tasuki.configuration.policy.OnCallSchedule.InPagerDuty;
 import dev.tasuki.configuration.policy.OnCallSchedule.Swap;
 import dev.tasuki.configuration.policy.OnCallSchedule.Term;
 import dev.tasuki.configuration.systems.NamedSystems;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;

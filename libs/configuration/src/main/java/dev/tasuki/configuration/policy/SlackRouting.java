@@ -4,7 +4,7 @@ import dev.tasuki.configuration.binding.Binder;
 import dev.tasuki.configuration.binding.Binder.ValueForm;
 import dev.tasuki.configuration.binding.CrossReferences;
 import dev.tasuki.configuration.binding.ValueForms;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;

@@ -4,7 +4,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.configuration.binding.Binder;
 import dev.tasuki.configuration.binding.CrossReferences.Kind;
 import dev.tasuki.configuration.binding.ValueForms;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.tasuki.configuration.runner;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.VisibleText;

@@ -2,7 +2,7 @@ package dev.tasuki.configuration.targets;
 
 import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.configuration.systems.SystemKind;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import dev.tasuki.configuration.binding.Binder.ValueForm;
 import dev.tasuki.configuration.binding.ValueForms;
 import dev.tasuki.configuration.temporal.TemporalAccess.ClientCertificate;
 import dev.tasuki.configuration.temporal.TemporalAccess.Tls;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;

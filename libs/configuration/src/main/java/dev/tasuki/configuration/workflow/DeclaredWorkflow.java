@@ -3,7 +3,7 @@ package dev.tasuki.configuration.workflow;
 import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.configuration.temporal.TemporalAccess;
 import dev.tasuki.configuration.temporal.TemporalSettings;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.util.List;
 import java.util.Optional;
 

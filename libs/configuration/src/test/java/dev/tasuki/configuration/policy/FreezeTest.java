@@ -2,7 +2,7 @@ package dev.tasuki.configuration.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalTime;

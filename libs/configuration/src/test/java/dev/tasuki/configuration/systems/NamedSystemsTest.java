@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

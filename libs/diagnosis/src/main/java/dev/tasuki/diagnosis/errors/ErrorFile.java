@@ -3,7 +3,7 @@ package dev.tasuki.diagnosis.errors;
 import static dev.tasuki.diagnosis.errors.TableFile.invalid;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;

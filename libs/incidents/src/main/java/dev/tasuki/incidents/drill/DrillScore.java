@@ -7,7 +7,7 @@ import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.report.ResponseTimes;
 import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.incidents.text.Bookkeeping;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.runs.view.parts.RunChange;
 import java.time.Duration;

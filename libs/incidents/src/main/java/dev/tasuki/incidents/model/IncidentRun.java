@@ -1,8 +1,8 @@
 package dev.tasuki.incidents.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.CleanUp;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;

@@ -1,6 +1,6 @@
 package dev.tasuki.incidents.model;
 
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.values.message.Text;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.tasuki.incidents.model.IncidentEntry.Kind;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.rule.IncidentSeverity;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.UndoState;
 import java.time.Duration;

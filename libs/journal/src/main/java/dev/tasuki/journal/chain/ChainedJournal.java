@@ -2,11 +2,11 @@ package dev.tasuki.journal.chain;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.runs.signature.LineKey;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.tasuki.journal.chain;
 
 import dev.tasuki.incidents.model.IncidentEntry;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.IncidentEntries;
 import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.util.ArrayList;

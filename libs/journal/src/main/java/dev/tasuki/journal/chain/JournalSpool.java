@@ -1,7 +1,7 @@
 package dev.tasuki.journal.chain;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Path;

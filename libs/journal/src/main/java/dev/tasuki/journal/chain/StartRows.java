@@ -3,7 +3,7 @@ package dev.tasuki.journal.chain;
 import dev.tasuki.configuration.binding.CrossReferences;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.protocol.journal.RunEntries;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

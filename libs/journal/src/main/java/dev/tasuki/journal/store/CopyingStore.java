@@ -1,8 +1,8 @@
 package dev.tasuki.journal.store;
 
 import dev.tasuki.journal.chain.JournalStore;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package dev.tasuki.protocol.activity;
 
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateRequest;
 import dev.tasuki.protocol.approval.ReviewAsked;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.breaker.BreakerNotice;
 import dev.tasuki.protocol.breaker.BreakerTold;
 import dev.tasuki.protocol.incident.IncidentCard;
@@ -29,7 +29,7 @@ public final class ActivityNames {
   /** Takes an {@link Announcement}, answers an {@link Announced}. */
   public static final String ANNOUNCE = "tasuki.announce";
 
-  /** Takes a {@link TargetRequest}, answers a {@link dev.tasuki.record.Target}. */
+  /** Takes a {@link TargetRequest}, answers a {@link dev.tasuki.runs.start.Target}. */
   public static final String TARGET = "tasuki.target";
 
   /** Takes a {@link LockRequest}, answers a {@link LockAnswer}. */

@@ -1,6 +1,6 @@
 package dev.tasuki.protocol.activity;
 
-import dev.tasuki.attempt.RunReference;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.view.RunView;
 import java.time.Instant;

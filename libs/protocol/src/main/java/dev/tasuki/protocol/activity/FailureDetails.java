@@ -1,9 +1,9 @@
 package dev.tasuki.protocol.activity;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.tasuki.attempt.ActionAnswer;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.protocol.pause.Standstill;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.LeavesOutEmpty;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.message.WithEnglish;
@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /**
  * The details of a failure that a handler reports. The Temporal failure's type is the error code.
  *
- * @param code {@link dev.tasuki.problem.RunbookError#id}
+ * @param code {@link dev.tasuki.values.error.RunbookError#id}
  * @param messageText for users, at most 1,000 characters
  * @param retryAfter the delay that the target asked for
  * @param reset the unique id of the reset or database restore that made the handler refuse to act

@@ -1,14 +1,14 @@
 package dev.tasuki.protocol.activity;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.tasuki.attempt.ActionAnswer;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.expression.AlterationTracer;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.altered.Approximations;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.type.Kept;

@@ -1,6 +1,6 @@
 package dev.tasuki.protocol.activity;
 
-import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.protocol.attempt.ActionAnswer;
 import java.util.Optional;
 
 /**

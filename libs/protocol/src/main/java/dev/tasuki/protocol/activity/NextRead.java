@@ -1,6 +1,6 @@
 package dev.tasuki.protocol.activity;
 
-import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.protocol.attempt.ActionCall;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,8 +1,8 @@
 package dev.tasuki.protocol.activity;
 
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SignedAs;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;

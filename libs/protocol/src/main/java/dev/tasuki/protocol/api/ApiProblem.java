@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * {@code application/problem+json}.
  *
- * @param code of {@link dev.tasuki.problem.RunbookError}
+ * @param code of {@link dev.tasuki.values.error.RunbookError}
  * @param detailText what is wrong and what to do next
  * @param differenceTexts between the approval request that was answered and the one that is open,
  *     line by line

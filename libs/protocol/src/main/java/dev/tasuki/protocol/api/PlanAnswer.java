@@ -1,8 +1,8 @@
 package dev.tasuki.protocol.api;
 
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.pinned.AppliedSetting;
 import dev.tasuki.runbook.plan.PlannedStep;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.asked.ShownScript;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.message.WithEnglish;

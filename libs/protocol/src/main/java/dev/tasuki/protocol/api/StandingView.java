@@ -1,8 +1,8 @@
 package dev.tasuki.protocol.api;
 
 import dev.tasuki.protocol.standing.StandingJudge;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.asked.ScriptCard;
 import dev.tasuki.runs.view.run.RunStatus;
 import dev.tasuki.values.message.Text;

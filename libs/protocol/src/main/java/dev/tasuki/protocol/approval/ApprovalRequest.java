@@ -1,6 +1,6 @@
 package dev.tasuki.protocol.approval;
 
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.json.Json;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.tasuki.protocol.approval;
 
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.util.List;
 import java.util.Optional;
 

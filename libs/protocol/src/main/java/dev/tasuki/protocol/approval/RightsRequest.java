@@ -1,10 +1,10 @@
 package dev.tasuki.protocol.approval;
 
 import dev.tasuki.catalogue.permission.ClusterRoles;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SignedAs;
+import dev.tasuki.runs.start.Target;
 import java.util.List;
 
 /** Asks a worker which rights a runbook lacks on a target. The starter signs it. */

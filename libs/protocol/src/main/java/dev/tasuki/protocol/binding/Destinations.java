@@ -1,8 +1,8 @@
 package dev.tasuki.protocol.binding;
 
 import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.binding.BoundPart;
+import dev.tasuki.runs.start.Target;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -16,7 +16,7 @@ public interface Checkup {
   /**
    * What it finds.
    *
-   * @throws dev.tasuki.problem.RunbookException when it cannot look; the message is told
+   * @throws dev.tasuki.values.error.RunbookException when it cannot look; the message is told
    */
   List<Diagnosis> look();
 }

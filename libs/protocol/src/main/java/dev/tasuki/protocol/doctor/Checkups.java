@@ -1,6 +1,6 @@
 package dev.tasuki.protocol.doctor;
 
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.ErrorText;

@@ -3,7 +3,7 @@ package dev.tasuki.protocol.doctor;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.configuration.policy.Token;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.time.InstantSource;

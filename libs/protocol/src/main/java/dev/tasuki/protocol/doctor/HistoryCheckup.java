@@ -2,8 +2,8 @@ package dev.tasuki.protocol.doctor;
 
 import dev.tasuki.configuration.keys.Keys;
 import dev.tasuki.configuration.secret.Secrets;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signature.HistoryKeys;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.tasuki.protocol.doctor;
 
 import dev.tasuki.configuration.keys.Keys;
 import dev.tasuki.configuration.secret.Secrets;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
 import java.util.List;

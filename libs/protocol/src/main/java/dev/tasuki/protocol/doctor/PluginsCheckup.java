@@ -9,7 +9,7 @@ import dev.tasuki.configuration.plugin.OwnActions;
 import dev.tasuki.configuration.plugin.PluginSettings;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.targets.Pools;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;

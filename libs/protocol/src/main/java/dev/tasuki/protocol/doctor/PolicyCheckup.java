@@ -10,7 +10,7 @@ import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.protocol.policy.AllowAdvice;
 import dev.tasuki.protocol.policy.RoleSource;
 import dev.tasuki.protocol.policy.WorkloadFixes;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Arrays;

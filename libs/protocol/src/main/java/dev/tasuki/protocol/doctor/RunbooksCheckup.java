@@ -1,10 +1,10 @@
 package dev.tasuki.protocol.doctor;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.runbook.library.LeftOutRunbooks;
 import dev.tasuki.runbook.library.Library;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Severity;

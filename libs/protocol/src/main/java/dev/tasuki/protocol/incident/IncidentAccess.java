@@ -1,11 +1,11 @@
 package dev.tasuki.protocol.incident;
 
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentOpening;
 import dev.tasuki.incidents.model.IncidentView;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.values.error.RunbookException;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package dev.tasuki.protocol.journal;
 
-import dev.tasuki.attempt.ActionAnswer;
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.ProbeAnswer;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.FailureDetails;
+import dev.tasuki.protocol.attempt.ActionAnswer;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;

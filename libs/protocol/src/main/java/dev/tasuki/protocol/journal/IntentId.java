@@ -1,10 +1,10 @@
 package dev.tasuki.protocol.journal;
 
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.binding.Binding;
 import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.values.json.Json;

@@ -27,8 +27,8 @@ public interface Journal extends AutoCloseable {
   /**
    * For what must not happen without a record: call it first. Blocks for a few seconds at most.
    *
-   * @throws dev.tasuki.problem.RunbookException {@code JOURNAL_UNREACHABLE} if they are not known
-   *     to be stored, unless tasuki.yml says to go on
+   * @throws dev.tasuki.values.error.RunbookException {@code JOURNAL_UNREACHABLE} if they are not
+   *     known to be stored, unless tasuki.yml says to go on
    */
   void append(List<JournalEntry> entries);
 

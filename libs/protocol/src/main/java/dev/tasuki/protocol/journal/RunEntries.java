@@ -1,7 +1,7 @@
 package dev.tasuki.protocol.journal;
 
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.RunReference;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.file.RunFile;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.AnswerRecord;

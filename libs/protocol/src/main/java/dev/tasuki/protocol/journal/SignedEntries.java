@@ -2,7 +2,6 @@ package dev.tasuki.protocol.journal;
 
 import dev.tasuki.incidents.model.IncidentOrigin;
 import dev.tasuki.incidents.model.IncidentRecord;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.oncall.ShiftRecord;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.AnswerRecord;
@@ -18,6 +17,7 @@ import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.TakeRecord;
 import dev.tasuki.runs.standing.GrantRecord;
 import dev.tasuki.runs.standing.StandingRecord;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

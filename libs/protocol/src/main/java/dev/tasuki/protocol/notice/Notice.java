@@ -1,7 +1,7 @@
 package dev.tasuki.protocol.notice;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.message.WithEnglish;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.tasuki.protocol.notice;
 
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.tasuki.protocol.policy;
 
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.policy.Verb;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.start.Target;
 import java.util.List;
 
 /**

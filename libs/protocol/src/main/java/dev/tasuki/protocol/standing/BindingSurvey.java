@@ -1,10 +1,10 @@
 package dev.tasuki.protocol.standing;
 
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SignedAs;
 import dev.tasuki.runs.standing.ValueBound;
+import dev.tasuki.runs.start.Target;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

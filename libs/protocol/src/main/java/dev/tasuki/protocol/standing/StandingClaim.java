@@ -1,7 +1,7 @@
 package dev.tasuki.protocol.standing;
 
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.standing.BoundedChange;
 import dev.tasuki.runs.standing.StandingProof;

@@ -2,8 +2,6 @@ package dev.tasuki.protocol.standing;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.configuration.policy.StandingRule;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.policy.Quorum;
 import dev.tasuki.runs.binding.Binding;
@@ -18,6 +16,8 @@ import dev.tasuki.runs.standing.StandingApproval;
 import dev.tasuki.runs.standing.StandingProof;
 import dev.tasuki.runs.standing.StandingRecord;
 import dev.tasuki.runs.standing.StandingTerms;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;

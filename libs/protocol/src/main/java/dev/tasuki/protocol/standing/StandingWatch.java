@@ -1,6 +1,5 @@
 package dev.tasuki.protocol.standing;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.StandingEntries;
 import dev.tasuki.runs.standing.StandingApproval;
@@ -9,6 +8,7 @@ import dev.tasuki.runs.standing.StandingEvent;
 import dev.tasuki.runs.standing.StandingUse;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,6 +1,6 @@
 package dev.tasuki.protocol.telemetry;
 
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.util.Map;
 import java.util.Objects;
 import org.slf4j.MDC;

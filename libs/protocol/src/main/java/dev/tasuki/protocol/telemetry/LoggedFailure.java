@@ -1,7 +1,7 @@
 package dev.tasuki.protocol.telemetry;
 
-import dev.tasuki.problem.ErrorCategory;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.ErrorCategory;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.Explained;

@@ -2,8 +2,8 @@ package dev.tasuki.protocol.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
+import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.tasuki.protocol.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.time.LoadAwareDeadline;
 import java.time.Duration;
 import java.util.ArrayList;

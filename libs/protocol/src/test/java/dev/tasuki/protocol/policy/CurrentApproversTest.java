@@ -3,8 +3,8 @@ package dev.tasuki.protocol.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.start.Target;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

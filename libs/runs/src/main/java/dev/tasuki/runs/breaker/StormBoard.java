@@ -1,10 +1,10 @@
 package dev.tasuki.runs.breaker;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.breaker.Breaker.Kind;
 import dev.tasuki.runs.signed.BreakerRecord;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;

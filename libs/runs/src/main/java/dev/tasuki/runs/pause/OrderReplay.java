@@ -1,10 +1,10 @@
 package dev.tasuki.runs.pause;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.FreezeRecord;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
+import dev.tasuki.values.error.RunbookException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package dev.tasuki.runs.pause;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.FreezeRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;

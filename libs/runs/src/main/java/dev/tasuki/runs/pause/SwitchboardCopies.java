@@ -36,7 +36,7 @@ public interface SwitchboardCopies {
   /**
    * Reads what was kept.
    *
-   * @throws dev.tasuki.problem.RunbookException if it cannot be read or verified
+   * @throws dev.tasuki.values.error.RunbookException if it cannot be read or verified
    */
   Copy read();
 

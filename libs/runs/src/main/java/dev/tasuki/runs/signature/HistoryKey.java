@@ -2,8 +2,8 @@ package dev.tasuki.runs.signature;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;

@@ -1,7 +1,7 @@
 package dev.tasuki.runs.signature;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;

@@ -15,7 +15,7 @@ public final class LineKey {
   /**
    * Reads a private key.
    *
-   * @throws dev.tasuki.problem.RunbookException {@code KEY_UNUSABLE}
+   * @throws dev.tasuki.values.error.RunbookException {@code KEY_UNUSABLE}
    */
   public LineKey(String id, String privateKey) {
     key =

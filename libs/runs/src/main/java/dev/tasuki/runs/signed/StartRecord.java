@@ -1,7 +1,7 @@
 package dev.tasuki.runs.signed;
 
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.tasuki.runs.standing;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;

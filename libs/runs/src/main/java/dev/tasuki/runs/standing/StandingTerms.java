@@ -1,10 +1,10 @@
 package dev.tasuki.runs.standing;
 
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.Collections;

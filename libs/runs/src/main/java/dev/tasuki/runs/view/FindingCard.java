@@ -1,9 +1,9 @@
 package dev.tasuki.runs.view;
 
-import dev.tasuki.record.Mode;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.FixOrigin;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.ShortText;

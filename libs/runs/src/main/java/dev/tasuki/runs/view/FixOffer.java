@@ -1,7 +1,7 @@
 package dev.tasuki.runs.view;
 
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.asked.ChangeWords;
 import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.OpenApproval;

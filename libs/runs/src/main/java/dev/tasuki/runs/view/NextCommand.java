@@ -1,7 +1,6 @@
 package dev.tasuki.runs.view;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.parts.AskedField;
 import dev.tasuki.runs.view.parts.HeldStep;
@@ -9,6 +8,7 @@ import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.runs.view.parts.RunProposal;
 import dev.tasuki.runs.view.run.RollbackPreview;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.tasuki.runs.view;
 
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.loop.LoopCard;
 import dev.tasuki.runs.view.parts.HeldStep;

@@ -1,7 +1,7 @@
 package dev.tasuki.runs.view;
 
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.json.Json;
 import java.nio.charset.StandardCharsets;

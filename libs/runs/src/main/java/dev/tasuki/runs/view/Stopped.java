@@ -1,8 +1,8 @@
 package dev.tasuki.runs.view;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.Optional;

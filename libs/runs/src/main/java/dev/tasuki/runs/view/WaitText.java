@@ -1,6 +1,5 @@
 package dev.tasuki.runs.view;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.TextColumns.Cell;
 import dev.tasuki.runs.view.asked.AskedCard;
@@ -9,6 +8,7 @@ import dev.tasuki.runs.view.asked.FormCard;
 import dev.tasuki.runs.view.asked.HeldCard;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;

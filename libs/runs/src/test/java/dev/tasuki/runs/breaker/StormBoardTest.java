@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.breaker.Breaker.Kind;
 import dev.tasuki.runs.breaker.StormBoard.Ruled;
 import dev.tasuki.runs.signed.BreakerRecord;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,11 +3,11 @@ package dev.tasuki.runs.view;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.tasuki.record.Mode;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.finding.SeriesChart;
 import dev.tasuki.runs.signed.FixOrigin;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.runs.view.run.RunFailure;
 import dev.tasuki.values.json.Json;

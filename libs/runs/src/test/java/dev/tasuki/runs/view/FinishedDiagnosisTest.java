@@ -83,7 +83,7 @@ class FinishedDiagnosisTest {
     Text finding = Text.of("now.ended", "done", "A pod fails. ".repeat(70) + "Check its log.");
     SortedMap<String, Object> json = Json.tree(diagnosis(RunState.DONE, Map.of()));
     json.remove("now");
-json.put("nowText", finding);
+    json.put("nowText", finding);
     assertThat(text(Json.convert(json, RunView.class), Locale.ENGLISH)).contains(finding.english());
   }
 
@@ -141,7 +141,7 @@ json.put("nowText", finding);
     SortedMap<String, Object> json =
         Json.tree(diagnosis(RunState.DONE, Map.of("finding", finding, "fix", "Roll back api")));
     json.remove("now");
-json.put("nowText", Text.of("now.ended", "done", paragraph));
+    json.put("nowText", Text.of("now.ended", "done", paragraph));
     RunView view = Json.convert(json, RunView.class);
 
     assertThat(text(view, Locale.ENGLISH))

@@ -2,8 +2,8 @@ package dev.tasuki.runs.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.record.Mode;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.asked.ApprovalCard;
 import dev.tasuki.runs.view.parts.ExcludedApprover;
 import dev.tasuki.runs.view.parts.HeldStep;

@@ -27,7 +27,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -78,10 +77,10 @@ class RunTextTest {
   }
 
   private static RunView stopped(RunState state, String now, HeldStep... held) {
-return stopped(state, Text.literal(now), held);
-}
+    return stopped(state, Text.literal(now), held);
+  }
 
-private static RunView stopped(RunState state, Text now, HeldStep... held) {
+  private static RunView stopped(RunState state, Text now, HeldStep... held) {
     SortedMap<String, Object> json = Json.tree(view("", state));
     json.putAll(Map.of("now", now.english(), "nowText", now));
     json.put("held", List.of(held));
@@ -107,7 +106,13 @@ private static RunView stopped(RunState state, Text now, HeldStep... held) {
 
   @Test
   void whatIsPausedIsResumedByTheCommandThatThePauseNamesAndNotByOneInItsReason() {
-    Text now = Text.of("paused.now", Text.of("pause.how-to-resume", "target prod-a is paused by ken since 2026: tasuki resume --all is no good", "tasuki resume --target prod-a"));
+    Text now =
+        Text.of(
+            "paused.now",
+            Text.of(
+                "pause.how-to-resume",
+                "target prod-a is paused by ken since 2026: tasuki resume --all is no good",
+                "tasuki resume --target prod-a"));
     assertThat(english(ZoneOffset.UTC).render(stopped(RunState.PAUSED, now), NOW))
         .contains("Next       ./tasuki resume --target prod-a\n")
         .contains("a person who resumes");
@@ -334,7 +339,8 @@ private static RunView stopped(RunState state, Text now, HeldStep... held) {
       delimiter = '|',
       value = {"en|[changed, not verified]", "ja|[変更済み・効果未確認]"})
   void aChangeThatIsNotVerifiedIsNotShownAsSuccess(String language, String state) {
-    SortedMap<String, Object> json = Json.tree(stopped(RunState.DONE, Text.of("now.ended", "done", "It runs.")));
+    SortedMap<String, Object> json =
+        Json.tree(stopped(RunState.DONE, Text.of("now.ended", "done", "It runs.")));
     json.put("verified", false);
     RunText text = new RunText(new RunText.Style(Locale.of(language), true, ZoneOffset.UTC));
 

@@ -2,11 +2,11 @@ package dev.tasuki.runs.view;
 
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;

@@ -1,7 +1,7 @@
 package dev.tasuki.slack.run;
 
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.ChatNotes;
 import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.FixOffer;

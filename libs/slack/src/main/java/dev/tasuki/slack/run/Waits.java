@@ -1,12 +1,12 @@
 package dev.tasuki.slack.run;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.protocol.notice.PageRequest;
 import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.runs.view.Reminders;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.slack.blockkit.SlackMessage;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;

@@ -22,8 +22,8 @@ public @interface WithEnglish {
   String value();
 
   /**
-   * Whether the English is stored too: where programs read the stored value, and where a replay signs
-   * its words again, which a later release may have changed.
+   * Whether the English is stored too: where programs read the stored value, and where a replay
+   * signs its words again, which a later release may have changed.
    */
   boolean stored() default false;
 

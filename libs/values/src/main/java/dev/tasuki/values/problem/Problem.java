@@ -1,6 +1,6 @@
 package dev.tasuki.values.problem;
 
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
 

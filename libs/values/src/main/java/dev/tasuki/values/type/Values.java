@@ -1,8 +1,8 @@
 package dev.tasuki.values.type;
 
 import com.google.common.primitives.UnsignedLong;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.ExactNumbers;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;

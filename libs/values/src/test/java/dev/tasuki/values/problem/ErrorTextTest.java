@@ -2,9 +2,9 @@ package dev.tasuki.values.problem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.ErrorCategory;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.ErrorCategory;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.Arrays;
 import java.util.Locale;

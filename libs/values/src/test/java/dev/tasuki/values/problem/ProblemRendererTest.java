@@ -2,7 +2,7 @@ package dev.tasuki.values.problem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;

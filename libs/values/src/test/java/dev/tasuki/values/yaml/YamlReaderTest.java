@@ -2,7 +2,7 @@ package dev.tasuki.values.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;

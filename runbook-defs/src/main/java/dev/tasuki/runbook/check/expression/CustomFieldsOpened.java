@@ -1,8 +1,8 @@
 package dev.tasuki.runbook.check.expression;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.expression.ExpressionTree;
 import dev.tasuki.runbook.expression.ExpressionTree.Reading;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.tasuki.runbook.check.expression;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Advice;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.expression.FunctionNames;
 import dev.tasuki.runbook.expression.TypedExpressions;
 import dev.tasuki.runbook.expression.TypedExpressions.Complaint;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;

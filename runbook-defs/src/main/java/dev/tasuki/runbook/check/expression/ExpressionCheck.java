@@ -1,11 +1,11 @@
 package dev.tasuki.runbook.check.expression;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.expression.PhraseTexts;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.expression.TypedExpressions;
 import dev.tasuki.runbook.expression.TypedExpressions.Complaint;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.type.TypeText;

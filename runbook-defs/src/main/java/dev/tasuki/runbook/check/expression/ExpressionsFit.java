@@ -1,7 +1,6 @@
 package dev.tasuki.runbook.check.expression;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.Cover;
@@ -11,6 +10,7 @@ import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.parameter.ParameterReading;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.type.TypeText;

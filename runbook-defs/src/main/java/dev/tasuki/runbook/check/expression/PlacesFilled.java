@@ -1,8 +1,8 @@
 package dev.tasuki.runbook.check.expression;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.expression.ExpressionTree;
 import dev.tasuki.runbook.expression.PhraseTexts;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 
 /** A {@code fill} has a value for each place of its phrase. */

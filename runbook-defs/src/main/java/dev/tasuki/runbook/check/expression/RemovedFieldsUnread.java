@@ -1,8 +1,8 @@
 package dev.tasuki.runbook.check.expression;
 
 import dev.tasuki.catalogue.answer.WholeObjects;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.expression.ExpressionTree;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 
 /** Nothing reads {@code metadata.managedFields}: with {@code .?} that would fail silently. */

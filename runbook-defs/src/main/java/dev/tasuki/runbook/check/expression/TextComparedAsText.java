@@ -1,7 +1,7 @@
 package dev.tasuki.runbook.check.expression;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.expression.ExpressionTree;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.tasuki.runbook.check.expression;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.StepVisibility;
 import dev.tasuki.runbook.parse.FileKind;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;

@@ -1,11 +1,11 @@
 package dev.tasuki.runbook.check.input;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.check.expression.Scope;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runbook.parameter.ParameterValues.Complaint;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.yaml.YamlNode;

@@ -1,6 +1,5 @@
 package dev.tasuki.runbook.check.input;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.check.expression.Assignable;
 import dev.tasuki.runbook.check.expression.ExpressionCheck;
@@ -10,6 +9,7 @@ import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.parameter.ParameterReading;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;

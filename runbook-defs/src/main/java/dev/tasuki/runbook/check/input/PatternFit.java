@@ -1,10 +1,10 @@
 package dev.tasuki.runbook.check.input;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.check.expression.Scope;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.expression.TemplateText;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.type.VisibleText;

@@ -1,7 +1,6 @@
 package dev.tasuki.runbook.check.input;
 
 import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.check.expression.ExpressionCheck;
@@ -10,6 +9,7 @@ import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.parameter.ParameterReading;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 
 /** Checks that a trigger specifies a target, all required parameters and no unknown ones. */

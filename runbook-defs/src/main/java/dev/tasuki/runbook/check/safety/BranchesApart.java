@@ -1,7 +1,6 @@
 package dev.tasuki.runbook.check.safety;
 
 import dev.tasuki.catalogue.ContractSchema;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.check.expression.Dependence;
@@ -9,6 +8,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.util.HashMap;
 import java.util.List;

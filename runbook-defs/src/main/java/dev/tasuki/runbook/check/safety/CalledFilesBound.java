@@ -2,12 +2,12 @@ package dev.tasuki.runbook.check.safety;
 
 import dev.tasuki.catalogue.script.CalledFiles;
 import dev.tasuki.catalogue.script.RunScript;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.script.WrittenScript;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.VisibleText;
 import java.util.ArrayList;

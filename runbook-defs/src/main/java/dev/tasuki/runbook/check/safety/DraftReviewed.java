@@ -1,11 +1,11 @@
 package dev.tasuki.runbook.check.safety;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.NamedFiles;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.outline.ExecutedDrafts;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
 

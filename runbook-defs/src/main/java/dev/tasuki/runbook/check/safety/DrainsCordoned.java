@@ -1,6 +1,5 @@
 package dev.tasuki.runbook.check.safety;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.StepOrder;
 import dev.tasuki.runbook.check.Subject;
@@ -8,6 +7,7 @@ import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.util.Objects;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package dev.tasuki.runbook.check.safety;
 
 import dev.tasuki.catalogue.aws.operation.AwsOperation;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.tasuki.runbook.check.safety;
 
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 
 /** A step of {@code disruptive} or higher has a gate, its own or one around it. */

@@ -1,6 +1,5 @@
 package dev.tasuki.runbook.check.safety;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.Step;
@@ -9,6 +8,7 @@ import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.StepKind;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
 

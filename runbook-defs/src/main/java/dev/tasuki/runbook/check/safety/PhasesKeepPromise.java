@@ -1,11 +1,11 @@
 package dev.tasuki.runbook.check.safety;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.PhaseName;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.util.Set;
 

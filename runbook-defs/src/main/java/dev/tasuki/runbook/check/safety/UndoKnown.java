@@ -2,12 +2,12 @@ package dev.tasuki.runbook.check.safety;
 
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Undo;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 
 /** Every change says how it is undone, or why it cannot be; inside an undo none is needed. */

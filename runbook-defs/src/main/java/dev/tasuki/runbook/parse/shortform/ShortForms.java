@@ -1,9 +1,9 @@
 package dev.tasuki.runbook.parse.shortform;
 
 import dev.tasuki.catalogue.script.ScriptRules;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.parse.DefaultRegion;
 import dev.tasuki.runbook.parse.YamlFile;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problems;

@@ -1,7 +1,6 @@
 package dev.tasuki.runbook.parse.step;
 
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.OnTimeout;
@@ -13,6 +12,7 @@ import dev.tasuki.runbook.definition.Until;
 import dev.tasuki.runbook.parse.FileContext;
 import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.runbook.parse.ValueParser;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;

@@ -1,10 +1,10 @@
 package dev.tasuki.runbook.parse.step;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.parse.FileContext;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;

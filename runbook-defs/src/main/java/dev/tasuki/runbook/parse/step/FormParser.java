@@ -1,6 +1,5 @@
 package dev.tasuki.runbook.parse.step;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.FormField;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
@@ -9,6 +8,7 @@ import dev.tasuki.runbook.parse.FileContext;
 import dev.tasuki.runbook.parse.NameRules;
 import dev.tasuki.runbook.parse.ParameterParser;
 import dev.tasuki.runbook.parse.ValueParser;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;

@@ -1,6 +1,5 @@
 package dev.tasuki.runbook.parse.step;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.ItemCount;
 import dev.tasuki.runbook.definition.OnTimeout;
@@ -10,6 +9,7 @@ import dev.tasuki.runbook.parse.FileContext;
 import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.runbook.parse.NameRules;
 import dev.tasuki.runbook.parse.WrittenList;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;

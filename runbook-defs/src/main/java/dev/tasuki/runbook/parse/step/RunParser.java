@@ -1,6 +1,5 @@
 package dev.tasuki.runbook.parse.step;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.ChildMode;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
@@ -8,6 +7,7 @@ import dev.tasuki.runbook.parse.FileContext;
 import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.runbook.parse.NameRules;
 import dev.tasuki.runbook.parse.ValueParser;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode.Scalar;

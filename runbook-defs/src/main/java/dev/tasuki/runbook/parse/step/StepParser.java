@@ -1,6 +1,5 @@
 package dev.tasuki.runbook.parse.step;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
@@ -12,6 +11,7 @@ import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.runbook.parse.StepKey;
 import dev.tasuki.runbook.parse.StepKind;
 import dev.tasuki.runbook.parse.shortform.ShortForms;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;

@@ -1,10 +1,10 @@
 package dev.tasuki.sandbox.aws.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.aws.wire.WireModels;
 import dev.tasuki.sandbox.aws.wire.WireOperation;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.ProblemRenderer;

@@ -2,7 +2,6 @@ package dev.tasuki.sandbox.aws.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.sandbox.aws.scenario.AnswerRule.LaterState;
 import dev.tasuki.sandbox.aws.scenario.AnswerRule.ResourceUse;
 import dev.tasuki.sandbox.aws.scenario.AnswerRule.ResourceVerb;
@@ -12,6 +11,7 @@ import dev.tasuki.sandbox.aws.wire.WireModels;
 import dev.tasuki.sandbox.aws.wire.WireOperation;
 import dev.tasuki.sandbox.aws.wire.WireShape;
 import dev.tasuki.sandbox.fake.Moment;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.MappingReader;

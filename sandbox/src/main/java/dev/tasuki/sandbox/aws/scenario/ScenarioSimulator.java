@@ -2,13 +2,13 @@ package dev.tasuki.sandbox.aws.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.aws.scenario.FaultRule.AwsFault;
 import dev.tasuki.sandbox.aws.wire.MemberTrees;
 import dev.tasuki.sandbox.aws.wire.WireCall;
 import dev.tasuki.sandbox.fake.LoopbackHttp.Response;
 import dev.tasuki.sandbox.fake.Moment;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.tasuki.starter.alert.heartbeat;
 
 import dev.tasuki.configuration.outbound.Outbound;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;

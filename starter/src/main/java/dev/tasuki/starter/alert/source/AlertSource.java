@@ -12,7 +12,8 @@ public interface AlertSource {
   /**
    * Reads a post, and calls nobody.
    *
-   * @throws dev.tasuki.problem.RunbookException {@code USAGE_WRONG} if nothing in it can be read
+   * @throws dev.tasuki.values.error.RunbookException {@code USAGE_WRONG} if nothing in it can be
+   *     read
    */
   AlertBatch read(AlertDelivery post);
 
@@ -20,7 +21,7 @@ public interface AlertSource {
    * Checks what only this source signs, before {@link #read}.
    *
    * @return what is equal for a replay of this post, if the source signs such a thing
-   * @throws dev.tasuki.problem.RunbookException {@code UNAUTHENTICATED}
+   * @throws dev.tasuki.values.error.RunbookException {@code UNAUTHENTICATED}
    */
   default Optional<String> authenticate(AlertDelivery post) {
     return Optional.empty();

@@ -1,6 +1,5 @@
 package dev.tasuki.starter.alert.source;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
@@ -8,6 +7,7 @@ import dev.tasuki.starter.alert.sender.AlertDelivery;
 import dev.tasuki.starter.alert.sender.PostedJson;
 import dev.tasuki.starter.alert.sender.SignedTime;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;

@@ -1,10 +1,10 @@
 package dev.tasuki.starter.console.form;
 
 import dev.tasuki.configuration.WebUi;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.net.URLDecoder;

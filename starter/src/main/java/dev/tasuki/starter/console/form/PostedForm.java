@@ -2,9 +2,9 @@ package dev.tasuki.starter.console.form;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.text.BodyLimit;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.micronaut.http.HttpRequest;
 import io.netty.buffer.ByteBufUtil;

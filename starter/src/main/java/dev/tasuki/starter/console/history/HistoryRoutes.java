@@ -5,7 +5,7 @@ import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.protocol.api.DelayedStart;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.console.PageReply;

@@ -1,6 +1,6 @@
 package dev.tasuki.starter.console.inbox;
 
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import java.time.Duration;
 import java.util.Optional;
 

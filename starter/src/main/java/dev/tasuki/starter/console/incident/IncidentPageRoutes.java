@@ -13,7 +13,7 @@ import dev.tasuki.incidents.report.ReportText;
 import dev.tasuki.incidents.text.IncidentText;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.protocol.policy.IncidentRights;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.console.PagePaths;
 import dev.tasuki.starter.console.PageReply;

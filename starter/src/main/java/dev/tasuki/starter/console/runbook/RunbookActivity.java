@@ -3,7 +3,7 @@ package dev.tasuki.starter.console.runbook;
 import dev.tasuki.protocol.api.DelayedStart;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.api.ScheduleSummary;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.starter.console.Reading;
 import java.time.Duration;
 import java.util.Comparator;

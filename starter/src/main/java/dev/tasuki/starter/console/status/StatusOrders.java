@@ -1,7 +1,5 @@
 package dev.tasuki.starter.console.status;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.CloseRequest;
 import dev.tasuki.protocol.api.FreezeRequest;
 import dev.tasuki.protocol.api.ScheduleRequest;
@@ -19,6 +17,8 @@ import dev.tasuki.starter.console.form.FormValues;
 import dev.tasuki.starter.oncall.OnCallShifts;
 import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.status.StatusService;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.tasuki.starter.console.status;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.api.ReadinessReport;
 import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.protocol.api.SwitchesAnswer;
@@ -10,6 +9,7 @@ import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.starter.console.Reading;
 import dev.tasuki.starter.lock.RunLocks;
+import dev.tasuki.values.error.RunbookError;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package dev.tasuki.starter.run.listing;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.run.memo.RunLine;
 import java.util.List;

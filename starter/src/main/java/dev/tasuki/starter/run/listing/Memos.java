@@ -1,6 +1,6 @@
 package dev.tasuki.starter.run.listing;
 
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import io.temporal.client.WorkflowExecutionMetadata;
 import io.temporal.common.converter.DataConverterException;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.tasuki.starter.run.listing;
 
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.starter.lock.RunLocks;
 import dev.tasuki.starter.run.ConfiguredTargets;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.workflows.run.memo.Waiting;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,13 +1,13 @@
 package dev.tasuki.starter.run.listing;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.starter.lock.LockQueues;
 import dev.tasuki.starter.run.RunIds;
 import dev.tasuki.starter.run.TemporalFailures;
 import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;

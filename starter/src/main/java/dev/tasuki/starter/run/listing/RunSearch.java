@@ -2,10 +2,10 @@ package dev.tasuki.starter.run.listing;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.values.error.RunbookException;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Comparator;

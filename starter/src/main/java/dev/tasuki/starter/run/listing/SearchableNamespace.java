@@ -2,11 +2,11 @@ package dev.tasuki.starter.run.listing;
 
 import static io.grpc.Status.Code.INVALID_ARGUMENT;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.RunAttribute;
 import dev.tasuki.starter.run.TemporalFailures;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.workflows.namespace.NamespaceAttributes;
 import dev.tasuki.workflows.run.RunAttributes;
 import dev.tasuki.workflows.run.RunTags;

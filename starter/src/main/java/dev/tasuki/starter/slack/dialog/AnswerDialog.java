@@ -1,6 +1,5 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.AnswerRequest;
 import dev.tasuki.runs.view.RefusalLines;
 import dev.tasuki.runs.view.RunView;
@@ -11,6 +10,7 @@ import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.run.RunButtons;
 import dev.tasuki.slack.run.StepReference;
 import dev.tasuki.starter.text.ParameterText;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
 import java.util.ArrayList;

@@ -2,8 +2,6 @@ package dev.tasuki.starter.slack.dialog;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.ReviewRequest;
 import dev.tasuki.runs.signed.ApprovalReference;
@@ -18,6 +16,8 @@ import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
 import dev.tasuki.slack.run.DrillMark;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -188,7 +188,8 @@ public final class Dialogs {
   /**
    * Dispatches a request to its dialog.
    *
-   * @throws Declined or {@link dev.tasuki.problem.RunbookException} with the message for the user
+   * @throws Declined or {@link dev.tasuki.values.error.RunbookException} with the message for the
+   *     user
    */
   public SlackReply answer(PersonRequest visit) {
     return switch (visit.request().kind()) {

@@ -1,10 +1,9 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.command.UserCommand;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.asked.HeldCard;
@@ -17,6 +16,7 @@ import dev.tasuki.slack.run.DrillMark;
 import dev.tasuki.slack.run.RunButtons;
 import dev.tasuki.slack.run.RunMessage;
 import dev.tasuki.slack.run.StepReference;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import java.util.ArrayList;
 import java.util.List;

@@ -16,12 +16,12 @@ import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.protocol.oncall.OnCallView;
 import dev.tasuki.protocol.oncall.ShiftRequest;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.failure.FixStarts;
@@ -34,7 +34,7 @@ import java.util.Optional;
 
 /**
  * What users in Slack can do to runs, by the same rules as everywhere. Each method throws a {@link
- * dev.tasuki.problem.RunbookException} whose message is for that person.
+ * dev.tasuki.values.error.RunbookException} whose message is for that person.
  */
 public interface RunService {
   /** The same {@code requestId} of the same person is the same run. */

@@ -1,17 +1,15 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.DelayedStartRequest;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.RepeatedStart;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.plan.PlanCard;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.asked.ScriptCard;
 import dev.tasuki.slack.app.SlackApp;
@@ -26,6 +24,8 @@ import dev.tasuki.slack.run.ScriptBlocks;
 import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.plan.Plans;
 import dev.tasuki.starter.text.ParameterText;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.type.MomentText;
 import java.time.Instant;

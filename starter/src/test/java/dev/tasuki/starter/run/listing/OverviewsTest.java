@@ -5,7 +5,7 @@ import static dev.tasuki.workflows.run.memo.Waiting.What.MESSAGE;
 import static dev.tasuki.workflows.run.memo.Waiting.What.QUESTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.workflows.run.memo.Waiting;
 import java.time.Instant;
 import java.util.List;

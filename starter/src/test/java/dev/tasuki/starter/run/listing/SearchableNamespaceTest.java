@@ -3,9 +3,9 @@ package dev.tasuki.starter.run.listing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.workflows.namespace.NamespaceAttributes;
 import dev.tasuki.workflows.run.RunAttributes;
 import dev.tasuki.workflows.run.RunTags;

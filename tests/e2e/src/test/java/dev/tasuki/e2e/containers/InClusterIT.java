@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.e2e.ManualStart;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.Await;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.processes.ProgramOutput;
@@ -21,6 +20,7 @@ import dev.tasuki.sandbox.fake.Effect;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.testing.SampleAlert;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.URLEncoder;

@@ -1,8 +1,8 @@
 package dev.tasuki.e2e.documents;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.testing.MarkdownPage;
+import dev.tasuki.values.error.RunbookException;
 import java.util.Locale;
 import java.util.function.Function;
 import org.junit.jupiter.api.Assumptions;

@@ -3,9 +3,9 @@ package dev.tasuki.e2e.documents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.testing.MarkdownPage;
 import dev.tasuki.testing.MarkdownPage.Block;
+import dev.tasuki.values.error.RunbookError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

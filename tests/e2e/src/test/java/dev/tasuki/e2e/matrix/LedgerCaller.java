@@ -1,7 +1,7 @@
 package dev.tasuki.e2e.matrix;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -1,14 +1,14 @@
 package dev.tasuki.e2e.matrix;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
-import dev.tasuki.attempt.ActionAnswer;
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Prepared;
+import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.e2e.matrix.LedgerAction.Input;
 import dev.tasuki.e2e.matrix.LedgerAction.Output;
+import dev.tasuki.protocol.attempt.ActionAnswer;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.attempt.ProbeAnswer;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.tasuki.e2e.matrix;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Targets;
+import dev.tasuki.protocol.attempt.Look;
 import java.util.List;
 import java.util.TreeMap;
 

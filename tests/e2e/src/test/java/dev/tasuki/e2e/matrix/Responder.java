@@ -1,6 +1,5 @@
 package dev.tasuki.e2e.matrix;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.processes.Await;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signed.Answer;
@@ -15,6 +14,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.workflows.run.RunOperations;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.workflow.v1.WorkflowExecutionInfo;

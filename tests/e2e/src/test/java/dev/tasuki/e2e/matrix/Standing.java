@@ -2,12 +2,12 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Moment;
+import dev.tasuki.values.error.RunbookError;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

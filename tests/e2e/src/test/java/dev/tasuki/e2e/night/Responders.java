@@ -3,7 +3,6 @@ package dev.tasuki.e2e.night;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.incidents.model.IncidentView;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.view.RunView;
@@ -11,6 +10,7 @@ import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.Gestures;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import java.net.URI;
 import java.net.URLEncoder;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.ManualStart;
 import dev.tasuki.e2e.Recovery;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.processes.Await;
 import dev.tasuki.processes.ChildProcess;
 import dev.tasuki.runs.signed.WayOn;
@@ -13,6 +12,7 @@ import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.plugin;
 
 import dev.tasuki.activities.aws.sdk.SdkCalls;
+import dev.tasuki.activities.handler.ActionHandler;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
-import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.plugin.PluginSettings;

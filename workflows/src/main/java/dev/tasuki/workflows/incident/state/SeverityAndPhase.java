@@ -6,9 +6,9 @@ import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentEntry.Kind;
 import dev.tasuki.incidents.model.IncidentPhase;
 import dev.tasuki.incidents.rule.IncidentSeverity;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.stream.Stream;
 

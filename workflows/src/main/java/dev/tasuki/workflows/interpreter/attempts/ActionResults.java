@@ -1,16 +1,16 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
-import dev.tasuki.attempt.ActionAnswer;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.EvidenceReference;
 import dev.tasuki.protocol.activity.EvidenceRequest;
 import dev.tasuki.protocol.activity.Keeping;
+import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Until;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.parts.StoredEvidence;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.CauseDoubts;
 import dev.tasuki.workflows.interpreter.context.Node;

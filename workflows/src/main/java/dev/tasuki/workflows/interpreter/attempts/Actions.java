@@ -1,14 +1,14 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
-import dev.tasuki.attempt.Look;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Mode;
+import dev.tasuki.protocol.attempt.Look;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Until;
 import dev.tasuki.runbook.pinned.ActionFacts;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.AlteredInputs;
 import dev.tasuki.workflows.interpreter.context.Node;

@@ -1,12 +1,12 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
-import dev.tasuki.attempt.ActionAnswer;
-import dev.tasuki.attempt.Look;
-import dev.tasuki.attempt.ProbeAnswer;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.EvidenceReference;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
+import dev.tasuki.protocol.attempt.ActionAnswer;
+import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.CallBindings;
 import dev.tasuki.workflows.interpreter.context.Node;

@@ -1,12 +1,12 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.LeftOpen;
 import dev.tasuki.protocol.activity.LiveLine;
+import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.LeftOpenWarnings;

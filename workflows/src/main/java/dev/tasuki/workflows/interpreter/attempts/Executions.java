@@ -1,10 +1,10 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
-import dev.tasuki.attempt.ActionAnswer;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
+import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.CallBindings;
 import dev.tasuki.workflows.interpreter.context.LeftOpenWarnings;

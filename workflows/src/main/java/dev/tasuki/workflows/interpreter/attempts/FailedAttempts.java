@@ -1,12 +1,12 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
 import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.problem.ErrorCategory;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runs.binding.Rebinding;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.error.ErrorCategory;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;

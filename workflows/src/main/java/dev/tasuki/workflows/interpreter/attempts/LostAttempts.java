@@ -1,15 +1,15 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
-import dev.tasuki.attempt.ActionAnswer;
-import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.probe.ProbeFailure;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ActionPhase;
+import dev.tasuki.protocol.attempt.ActionAnswer;
+import dev.tasuki.protocol.attempt.ProbeAnswer;
 import dev.tasuki.runbook.definition.Probe;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.pinned.ActionFacts;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Values;
 import dev.tasuki.workflows.interpreter.context.Node;

@@ -1,12 +1,12 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.NextRead;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.expression.Reference;
 import dev.tasuki.runbook.outline.StepReads;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.state.RuleChange;

@@ -1,7 +1,7 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.pause.Failover;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.ChangeList;
 import dev.tasuki.workflows.interpreter.context.Node;

@@ -2,10 +2,10 @@ package dev.tasuki.workflows.interpreter.attempts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Comparators;
-import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;

@@ -1,12 +1,12 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
 import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.pause.Frozen;
 import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;

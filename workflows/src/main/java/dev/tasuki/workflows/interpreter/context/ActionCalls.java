@@ -1,14 +1,14 @@
 package dev.tasuki.workflows.interpreter.context;
 
-import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.SentAttempts;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.protocol.approval.GateProof;
+import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.workflows.interpreter.changes.Try;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.state.GateMemory;

@@ -1,14 +1,14 @@
 package dev.tasuki.workflows.interpreter.context;
 
 import dev.tasuki.catalogue.systems.Quotations;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;

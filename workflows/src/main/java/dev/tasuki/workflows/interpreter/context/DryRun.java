@@ -1,12 +1,12 @@
 package dev.tasuki.workflows.interpreter.context;
 
-import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.record.Mode;
+import dev.tasuki.protocol.attempt.Look;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.StepReads;
 import dev.tasuki.runbook.outline.StepVisibility;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.state.GateMemory;

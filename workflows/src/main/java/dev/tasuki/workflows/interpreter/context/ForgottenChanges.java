@@ -3,7 +3,7 @@ package dev.tasuki.workflows.interpreter.context;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.protocol.journal.IntentId;
 import dev.tasuki.protocol.journal.Journal;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.time.Instant;

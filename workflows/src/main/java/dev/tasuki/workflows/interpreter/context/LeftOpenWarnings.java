@@ -2,8 +2,8 @@ package dev.tasuki.workflows.interpreter.context;
 
 import dev.tasuki.protocol.activity.LeftOpen;
 import dev.tasuki.protocol.notice.PageRequest;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;

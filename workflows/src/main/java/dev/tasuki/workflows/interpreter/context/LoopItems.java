@@ -1,11 +1,11 @@
 package dev.tasuki.workflows.interpreter.context;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runs.signed.Rerun;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;

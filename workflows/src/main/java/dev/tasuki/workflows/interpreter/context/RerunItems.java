@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.interpreter.context;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.Rerun;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.state.LoopMemory;
 import java.util.ArrayList;

@@ -1,9 +1,8 @@
 package dev.tasuki.workflows.interpreter.context;
 
-import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.record.Target;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -13,6 +12,7 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StartCommandLine;
 import dev.tasuki.runs.view.StepState;

@@ -1,7 +1,7 @@
 package dev.tasuki.workflows.interpreter.context;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.JsonSize;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.SizeLimits;

@@ -1,9 +1,6 @@
 package dev.tasuki.workflows.interpreter.context;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.Keeping;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
@@ -18,6 +15,9 @@ import dev.tasuki.runbook.outline.StepVisibility;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.start.Target;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.values.type.ValueType;

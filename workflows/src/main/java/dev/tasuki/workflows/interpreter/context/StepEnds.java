@@ -1,8 +1,6 @@
 package dev.tasuki.workflows.interpreter.context;
 
 import dev.tasuki.catalogue.systems.LongOperations;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.OnTimeout;
@@ -10,6 +8,8 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Until;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.state.Hold;

@@ -1,9 +1,9 @@
 package dev.tasuki.workflows.interpreter.context;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.type.Values;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.tasuki.workflows.interpreter.context;
 
 import dev.tasuki.protocol.pause.Standstill;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.workflows.interpreter.state.Hold;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;

@@ -1,7 +1,5 @@
 package dev.tasuki.workflows.interpreter.forms;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.FormField;
 import dev.tasuki.runbook.definition.OnTimeout;
 import dev.tasuki.runbook.definition.Parameter;
@@ -15,6 +13,8 @@ import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.values.type.Values;

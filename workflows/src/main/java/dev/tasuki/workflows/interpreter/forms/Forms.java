@@ -1,8 +1,6 @@
 package dev.tasuki.workflows.interpreter.forms;
 
-import dev.tasuki.attempt.ActionAnswer;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.protocol.policy.Quorum;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.Step;
@@ -13,6 +11,8 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.view.RefusalLines;
 import dev.tasuki.runs.view.parts.AskedField;
 import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;

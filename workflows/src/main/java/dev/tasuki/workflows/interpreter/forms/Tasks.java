@@ -1,13 +1,13 @@
 package dev.tasuki.workflows.interpreter.forms;
 
-import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.catalogue.systems.DoTask;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;

@@ -1,17 +1,17 @@
 package dev.tasuki.workflows.interpreter.gates;
 
-import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.protocol.attempt.Look;
 import dev.tasuki.protocol.standing.StandingClaim;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.standing.StandingProof;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.parts.ApprovalWindow;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.AlteredInputs;

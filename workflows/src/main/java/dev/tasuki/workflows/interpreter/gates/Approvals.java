@@ -1,17 +1,16 @@
 package dev.tasuki.workflows.interpreter.gates;
 
 import com.google.common.collect.Comparators;
-import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.script.ScriptRules;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.SharedCall;
 import dev.tasuki.protocol.approval.ApprovalRequest;
 import dev.tasuki.protocol.approval.FactChange;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateRequest;
 import dev.tasuki.protocol.approval.GateStep;
+import dev.tasuki.protocol.attempt.Look;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.script.WrittenScript;
 import dev.tasuki.runs.binding.BoundPart;
@@ -19,6 +18,7 @@ import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.view.asked.ShownScript;
 import dev.tasuki.runs.view.parts.ApprovalWindow;
 import dev.tasuki.runs.view.parts.CoveredStep;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.LoopItems;

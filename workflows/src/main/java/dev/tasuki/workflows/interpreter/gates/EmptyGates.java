@@ -1,7 +1,7 @@
 package dev.tasuki.workflows.interpreter.gates;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.workflows.interpreter.context.LoopItems;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;

@@ -1,8 +1,6 @@
 package dev.tasuki.workflows.interpreter.gates;
 
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.policy.Quorum;
 import dev.tasuki.runbook.definition.OnDenied;
 import dev.tasuki.runs.signed.DecisionRecord;
@@ -12,6 +10,8 @@ import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.parts.ExcludedApprover;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;

@@ -1,13 +1,13 @@
 package dev.tasuki.workflows.interpreter.gates;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.runs.signed.BreakGlass;
 import dev.tasuki.runs.signed.BrokenGate;
 import dev.tasuki.runs.signed.ContainFirst;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;

@@ -1,14 +1,14 @@
 package dev.tasuki.workflows.interpreter.gates;
 
-import dev.tasuki.attempt.Look;
 import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.protocol.attempt.Look;
 import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.protocol.standing.StandingClaim;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.binding.Rebinding;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.parts.ExcludedApprover;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.message.ShortList;

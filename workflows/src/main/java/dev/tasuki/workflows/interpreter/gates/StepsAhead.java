@@ -1,11 +1,11 @@
 package dev.tasuki.workflows.interpreter.gates;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.expression.Reference;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Frame;
 import dev.tasuki.workflows.interpreter.context.LoopItems;

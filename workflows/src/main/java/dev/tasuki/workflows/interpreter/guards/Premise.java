@@ -1,10 +1,10 @@
 package dev.tasuki.workflows.interpreter.guards;
 
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;

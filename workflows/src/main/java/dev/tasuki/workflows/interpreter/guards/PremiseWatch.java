@@ -1,7 +1,7 @@
 package dev.tasuki.workflows.interpreter.guards;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;

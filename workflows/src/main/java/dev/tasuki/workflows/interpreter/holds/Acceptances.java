@@ -1,12 +1,12 @@
 package dev.tasuki.workflows.interpreter.holds;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.policy.Quorum;
 import dev.tasuki.runs.binding.Rebinding;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;

@@ -1,11 +1,11 @@
 package dev.tasuki.workflows.interpreter.holds;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.CancelledRun;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.attempts.Attempts;
 import dev.tasuki.workflows.interpreter.context.Run;

@@ -1,12 +1,12 @@
 package dev.tasuki.workflows.interpreter.holds;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.input.FilledAnswer;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.AbsentFields;
 import dev.tasuki.values.type.Kept;

@@ -1,9 +1,9 @@
 package dev.tasuki.workflows.interpreter.holds;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.input.FilledAnswer;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.workflows.interpreter.context.Node;

@@ -1,7 +1,5 @@
 package dev.tasuki.workflows.interpreter.holds;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.pause.Frozen;
 import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.protocol.policy.Quorum;
@@ -17,6 +15,8 @@ import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.runs.view.parts.HeldStep;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.attempts.Attempts;

@@ -1,9 +1,9 @@
 package dev.tasuki.workflows.interpreter.holds;
 
 import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.view.parts.RetryPreview;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.workflows.interpreter.attempts.Attempts;
 import dev.tasuki.workflows.interpreter.changes.Repetition;
 import dev.tasuki.workflows.interpreter.context.Node;

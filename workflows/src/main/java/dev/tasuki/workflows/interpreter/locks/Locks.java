@@ -1,15 +1,15 @@
 package dev.tasuki.workflows.interpreter.locks;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.protocol.lock.LockUpdate;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.TakeRecord;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.parts.RunLock;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Receivers;

@@ -1,7 +1,7 @@
 package dev.tasuki.workflows.interpreter.protocol;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.pause.Standstill;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,8 +1,5 @@
 package dev.tasuki.workflows.interpreter.protocol;
 
-import dev.tasuki.attempt.ActionAnswer;
-import dev.tasuki.attempt.Look;
-import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.protocol.activity.CancelledRun;
 import dev.tasuki.protocol.activity.Canceller;
 import dev.tasuki.protocol.activity.EvidenceReference;
@@ -10,11 +7,14 @@ import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.ReviewAsked;
+import dev.tasuki.protocol.attempt.ActionAnswer;
+import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.attempt.ProbeAnswer;
 import dev.tasuki.protocol.lock.LockAnswer;
 import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.protocol.pause.SwitchWaits;
 import dev.tasuki.protocol.standing.StandingClaim;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 
 /** The kind of a call, which determines its result type and whether Temporal may retry it. */
 public enum CallKind {

@@ -1,6 +1,6 @@
 package dev.tasuki.workflows.interpreter.state;
 
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.time.Instant;
 import java.util.Optional;

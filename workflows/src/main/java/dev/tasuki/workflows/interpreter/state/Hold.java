@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.interpreter.state;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.message.WithEnglish;
 import java.time.Instant;

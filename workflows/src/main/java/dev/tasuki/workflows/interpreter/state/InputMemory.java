@@ -1,10 +1,10 @@
 package dev.tasuki.workflows.interpreter.state;
 
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.binding.Rebinding;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;

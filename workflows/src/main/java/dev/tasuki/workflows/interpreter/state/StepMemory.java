@@ -1,11 +1,11 @@
 package dev.tasuki.workflows.interpreter.state;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.message.WithEnglish;
 import dev.tasuki.workflows.interpreter.changes.Tries;

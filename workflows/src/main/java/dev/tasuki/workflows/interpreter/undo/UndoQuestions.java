@@ -2,7 +2,7 @@ package dev.tasuki.workflows.interpreter.undo;
 
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.ReplacedInputs;

@@ -1,10 +1,10 @@
 package dev.tasuki.workflows.interpreter.undo;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;

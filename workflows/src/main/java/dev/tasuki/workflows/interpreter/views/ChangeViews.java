@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.interpreter.views;
 
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.standing.StandingProof;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.runs.view.parts.ChangeTry;

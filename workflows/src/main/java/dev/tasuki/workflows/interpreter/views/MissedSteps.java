@@ -1,9 +1,9 @@
 package dev.tasuki.workflows.interpreter.views;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.loop.ItemState;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;

@@ -1,11 +1,11 @@
 package dev.tasuki.workflows.interpreter.views;
 
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.signed.FixOrigin;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.Rerun;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepView;

@@ -1,7 +1,7 @@
 package dev.tasuki.workflows.interpreter.walking;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.workflows.interpreter.context.Frame;
 import dev.tasuki.workflows.interpreter.context.Node;

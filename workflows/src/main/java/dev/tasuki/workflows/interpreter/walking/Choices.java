@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.interpreter.walking;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;

@@ -1,9 +1,9 @@
 package dev.tasuki.workflows.interpreter.walking;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.AlteredInputs;
 import dev.tasuki.workflows.interpreter.context.LoopItems;

@@ -1,13 +1,13 @@
 package dev.tasuki.workflows.interpreter.walking;
 
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.outline.ConnectionTests;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.attempts.Attempts;
 import dev.tasuki.workflows.interpreter.context.CauseDoubts;

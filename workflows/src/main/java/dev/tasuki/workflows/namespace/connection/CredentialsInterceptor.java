@@ -4,7 +4,7 @@ import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.temporal.TemporalAccess;
 import dev.tasuki.configuration.temporal.TemporalSettings;
 import dev.tasuki.configuration.temporal.ValueSource;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.grpc.CallOptions;
 import io.grpc.Channel;

@@ -2,7 +2,7 @@ package dev.tasuki.workflows.namespace.connection;
 
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.temporal.ValueSource;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -7,7 +7,7 @@ import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.temporal.TemporalAccess.Tls;
 import dev.tasuki.configuration.temporal.TemporalSettings;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import io.grpc.HttpConnectProxiedSocketAddress;
 import io.grpc.ProxiedSocketAddress;
 import io.temporal.serviceclient.GrpcCompression;

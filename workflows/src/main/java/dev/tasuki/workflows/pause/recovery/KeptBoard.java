@@ -1,10 +1,10 @@
 package dev.tasuki.workflows.pause.recovery;
 
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.pause.OrderReplay;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.pause.SwitchboardCopies;
 import dev.tasuki.runs.pause.SwitchboardCopies.Copy;
+import dev.tasuki.values.error.RunbookException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;

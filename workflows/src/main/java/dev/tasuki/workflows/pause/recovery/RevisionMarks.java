@@ -1,9 +1,9 @@
 package dev.tasuki.workflows.pause.recovery;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.runs.payload.SharedStore;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.util.Optional;

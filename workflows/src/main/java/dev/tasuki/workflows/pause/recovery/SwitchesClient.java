@@ -1,13 +1,13 @@
 package dev.tasuki.workflows.pause.recovery;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.pause.OrderReplay;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.pause.SwitchesState;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;

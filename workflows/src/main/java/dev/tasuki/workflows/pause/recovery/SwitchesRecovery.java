@@ -1,12 +1,12 @@
 package dev.tasuki.workflows.pause.recovery;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.pause.OrderReplay;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.pause.SwitchboardCopies;
 import dev.tasuki.runs.payload.SharedStore;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.pause.SwitchesState;

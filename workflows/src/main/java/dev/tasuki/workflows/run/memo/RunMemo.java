@@ -1,13 +1,13 @@
 package dev.tasuki.workflows.run.memo;
 
-import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.incident.IncidentWorkflow;

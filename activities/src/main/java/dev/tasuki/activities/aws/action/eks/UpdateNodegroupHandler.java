@@ -5,7 +5,7 @@ import dev.tasuki.activities.aws.action.AwsStep;
 import dev.tasuki.activities.aws.action.AwsSteps;
 import dev.tasuki.activities.aws.call.AwsAnswer;
 import dev.tasuki.activities.aws.call.AwsCall;
-import dev.tasuki.activity.Prepared;
+import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.catalogue.aws.procedure.UpdateCluster.Output;
 import dev.tasuki.catalogue.aws.procedure.UpdateNodegroup.Input;
 import dev.tasuki.values.message.Text;

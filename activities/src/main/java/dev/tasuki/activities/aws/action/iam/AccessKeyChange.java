@@ -3,7 +3,7 @@ package dev.tasuki.activities.aws.action.iam;
 import dev.tasuki.activities.aws.action.AwsStep;
 import dev.tasuki.activities.aws.call.AwsAnswer;
 import dev.tasuki.activities.aws.call.AwsCall;
-import dev.tasuki.activity.Prepared;
+import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.catalogue.aws.DeactivateAccessKey;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package dev.tasuki.activities.aws.action.iam;
 import dev.tasuki.activities.aws.action.AwsHandler;
 import dev.tasuki.activities.aws.action.AwsStep;
 import dev.tasuki.activities.aws.action.AwsSteps;
-import dev.tasuki.activity.Prepared;
+import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.catalogue.aws.DeactivateAccessKey.Input;
 import dev.tasuki.catalogue.aws.DeactivateAccessKey.Output;
 

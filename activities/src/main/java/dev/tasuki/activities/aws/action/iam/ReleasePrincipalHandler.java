@@ -4,7 +4,7 @@ import dev.tasuki.activities.aws.action.AwsHandler;
 import dev.tasuki.activities.aws.action.AwsStep;
 import dev.tasuki.activities.aws.action.AwsSteps;
 import dev.tasuki.activities.aws.call.AwsCall;
-import dev.tasuki.activity.Prepared;
+import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.catalogue.aws.ReleasePrincipal.Input;
 import dev.tasuki.catalogue.aws.ReleasePrincipal.Output;
 import dev.tasuki.values.message.Text;

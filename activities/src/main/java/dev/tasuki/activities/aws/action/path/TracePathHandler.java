@@ -2,8 +2,8 @@ package dev.tasuki.activities.aws.action.path;
 
 import dev.tasuki.activities.aws.action.AwsStep;
 import dev.tasuki.activities.aws.action.AwsSteps;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.catalogue.aws.TracePath.Input;
 import dev.tasuki.catalogue.aws.TracePath.Output;
 import dev.tasuki.values.message.Text;

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.aws.action.route53;
 
 import dev.tasuki.catalogue.aws.procedure.ShiftTraffic.Input;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.outbound.OutboundHttp;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemFailure;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import java.util.Optional;
 import okhttp3.HttpUrl;
 

@@ -11,7 +11,7 @@ import dev.tasuki.activities.gitops.render.NotRendered;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.systems.SystemKind;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

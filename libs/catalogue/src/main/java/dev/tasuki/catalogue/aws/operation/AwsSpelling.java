@@ -1,6 +1,6 @@
 package dev.tasuki.catalogue.aws.operation;
 
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.type.ValueType;

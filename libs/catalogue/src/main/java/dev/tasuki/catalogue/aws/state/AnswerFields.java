@@ -1,8 +1,8 @@
 package dev.tasuki.catalogue.aws.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.stream.Stream;

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.tasuki.catalogue.aws.state.ComposedRequest.Call;
 import dev.tasuki.catalogue.aws.state.ReadAuditRecording.Input;
 import dev.tasuki.catalogue.aws.state.ReadAuditRecording.Output;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.tasuki.runs.view.parts;
 
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import java.time.Instant;
 import java.util.Optional;
 

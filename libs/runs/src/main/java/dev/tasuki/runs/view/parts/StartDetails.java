@@ -2,11 +2,11 @@ package dev.tasuki.runs.view.parts;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.FixOrigin;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Triage;
+import dev.tasuki.runs.start.Mode;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Optional;

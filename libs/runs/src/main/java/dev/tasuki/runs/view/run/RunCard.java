@@ -1,7 +1,7 @@
 package dev.tasuki.runs.view.run;
 
-import dev.tasuki.record.Mode;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunState;

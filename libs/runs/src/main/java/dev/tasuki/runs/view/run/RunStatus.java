@@ -1,6 +1,6 @@
 package dev.tasuki.runs.view.run;
 
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.message.Text;

@@ -1,7 +1,7 @@
 package dev.tasuki.values.yaml.edit;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 
 /** The text of a file, with its lines and its kind of line end. */

@@ -7,7 +7,7 @@ import dev.tasuki.activities.aws.action.AwsSteps;
 import dev.tasuki.activities.aws.action.path.TracePathHandler;
 import dev.tasuki.catalogue.aws.TracePath;
 import dev.tasuki.catalogue.aws.TracePath.Output;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;

@@ -11,15 +11,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.common.base.Throwables;
+import dev.tasuki.activities.handler.ActionHandler.Outcome;
 import dev.tasuki.activities.outbound.SystemFailure;
-import dev.tasuki.activity.ActionHandler.Outcome;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.git.MergePullRequest;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.git.FakeGitServer;
 import dev.tasuki.testing.LongSuite;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.List;

@@ -9,12 +9,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.catalogue.git.ReadGitFile;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.git.FakeGitServer;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Map;

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.activities.outbound.SystemFailure;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.git.BranchRule;
+import dev.tasuki.values.error.RunbookError;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

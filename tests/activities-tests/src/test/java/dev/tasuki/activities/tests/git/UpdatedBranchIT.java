@@ -7,9 +7,9 @@ import static dev.tasuki.activities.tests.git.GitFixture.LATER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.activities.outbound.SystemFailure;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.git.FakeGitServer;
+import dev.tasuki.values.error.RunbookError;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;

@@ -4,13 +4,13 @@ import static dev.tasuki.activities.tests.kubernetes.Refusals.assertRefused;
 import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.activity.ActionHandler.Outcome;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activities.handler.ActionHandler.Outcome;
 import dev.tasuki.catalogue.argocd.OperationEnd;
 import dev.tasuki.catalogue.argocd.RollBackApplication;
 import dev.tasuki.catalogue.argocd.SyncApplication;
 import dev.tasuki.catalogue.argocd.TerminateOperation;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.values.error.RunbookError;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

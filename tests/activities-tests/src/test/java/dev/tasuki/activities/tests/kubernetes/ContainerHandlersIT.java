@@ -5,15 +5,15 @@ import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.activities.kubernetes.container.PodWorks;
-import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.kubernetes.DebugPod;
 import dev.tasuki.catalogue.kubernetes.Exec;
 import dev.tasuki.configuration.targets.PodWork.Command;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.attempt.Look;
 import dev.tasuki.runs.payload.PayloadMemory;
 import dev.tasuki.runs.payload.PayloadStore;
+import dev.tasuki.values.error.RunbookError;
 import io.fabric8.kubernetes.api.model.EphemeralContainer;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;

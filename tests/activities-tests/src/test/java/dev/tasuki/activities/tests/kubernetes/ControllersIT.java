@@ -10,7 +10,7 @@ import dev.tasuki.catalogue.argocd.RestoreAutosync;
 import dev.tasuki.catalogue.gitops.FindControllers;
 import dev.tasuki.catalogue.gitops.RefreshSource;
 import dev.tasuki.catalogue.gitops.TraceFault;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.util.List;

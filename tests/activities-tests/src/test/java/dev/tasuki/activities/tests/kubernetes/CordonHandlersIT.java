@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.activities.dispatch.TargetFailure;
+import dev.tasuki.activities.handler.ActionHandler.Outcome;
 import dev.tasuki.activities.kubernetes.access.KubernetesFailures;
-import dev.tasuki.activity.ActionHandler.Outcome;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import dev.tasuki.catalogue.kubernetes.node.UncordonNode;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.sandbox.controlplane.AuditEvent;
+import dev.tasuki.values.error.RunbookError;
 import io.fabric8.kubernetes.api.model.Node;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;

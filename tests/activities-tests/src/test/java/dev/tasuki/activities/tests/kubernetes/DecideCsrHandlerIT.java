@@ -4,9 +4,9 @@ import static dev.tasuki.activities.tests.kubernetes.Refusals.assertRefused;
 import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.kubernetes.DecideCsr;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.values.error.RunbookError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Base64;

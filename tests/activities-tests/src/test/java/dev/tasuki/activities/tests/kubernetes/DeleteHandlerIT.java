@@ -4,11 +4,11 @@ import static dev.tasuki.activities.tests.kubernetes.Refusals.assertRefused;
 import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.activity.ActionHandler.Outcome;
+import dev.tasuki.activities.handler.ActionHandler.Outcome;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.kubernetes.DeleteObject;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.sandbox.controlplane.AuditEvent;
+import dev.tasuki.values.error.RunbookError;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.time.Duration;
 import java.util.List;

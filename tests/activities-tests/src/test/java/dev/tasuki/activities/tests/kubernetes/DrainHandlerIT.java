@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode.Blocked;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode.Evicted;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode.Skipped;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.values.error.RunbookException;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,19 +1,19 @@
 package dev.tasuki.activities.tests.kubernetes;
 
 import dev.tasuki.activities.dispatch.HandlerList;
+import dev.tasuki.activities.handler.ActionHandler.Outcome;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.kubernetes.container.PodWorks;
 import dev.tasuki.activities.shipped.ShippedHandlers;
-import dev.tasuki.activity.ActionHandler.Outcome;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.Guarded;
-import dev.tasuki.record.Target;
+import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.sandbox.controlplane.ApiAccess;
 import dev.tasuki.sandbox.controlplane.Logins;
 import java.io.IOException;

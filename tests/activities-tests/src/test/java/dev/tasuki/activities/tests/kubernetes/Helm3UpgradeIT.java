@@ -2,13 +2,13 @@ package dev.tasuki.activities.tests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.kubernetes.ApplyObject;
 import dev.tasuki.catalogue.kubernetes.PatchObject;
 import dev.tasuki.catalogue.kubernetes.SetField;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;
 import dev.tasuki.processes.ProgramOutput;
+import dev.tasuki.protocol.attempt.Look;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.testing.RenderTools;

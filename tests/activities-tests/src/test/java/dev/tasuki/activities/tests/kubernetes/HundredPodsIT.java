@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.catalogue.kubernetes.node.DrainNode;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode.Blocked;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.OnlyInLongSuite;
+import dev.tasuki.values.error.RunbookException;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import dev.tasuki.catalogue.kubernetes.ManagedBy;
 import dev.tasuki.catalogue.kubernetes.workload.InspectWorkload;
 import dev.tasuki.catalogue.kubernetes.workload.InspectWorkload.Output;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.processes.ProgramOutput;
+import dev.tasuki.values.error.RunbookException;
 import io.fabric8.kubernetes.api.model.NodeSpec;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.nio.file.Path;

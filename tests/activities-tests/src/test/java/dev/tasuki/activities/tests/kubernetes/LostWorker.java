@@ -2,8 +2,8 @@ package dev.tasuki.activities.tests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** An attempt that a test ends on purpose, with {@code lostAfter}. */

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.catalogue.mesh.ReadRoute;
 import dev.tasuki.catalogue.mesh.ReadRoute.Destination;
 import dev.tasuki.catalogue.mesh.ShiftRoute;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

@@ -5,14 +5,14 @@ import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.activity.ActionHandler.Outcome;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activities.handler.ActionHandler.Outcome;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.kubernetes.ApplyObject;
 import dev.tasuki.catalogue.kubernetes.PatchObject;
 import dev.tasuki.configuration.targets.Guarded;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.values.error.RunbookError;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.activities.kubernetes.container.PodWorks;
 import dev.tasuki.activities.kubernetes.view.PodFields;
-import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.kubernetes.DebugPod;
 import dev.tasuki.catalogue.kubernetes.QuarantinePods;
 import dev.tasuki.catalogue.kubernetes.traffic.TestConnection;
 import dev.tasuki.catalogue.kubernetes.usage.FindImageUsers;
 import dev.tasuki.configuration.targets.PodWork;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.attempt.Look;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.OnlyInLongSuite;
+import dev.tasuki.values.error.RunbookError;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -5,9 +5,9 @@ import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.kubernetes.QuarantinePods;
 import dev.tasuki.catalogue.kubernetes.ReleasePods;
+import dev.tasuki.protocol.attempt.Look;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

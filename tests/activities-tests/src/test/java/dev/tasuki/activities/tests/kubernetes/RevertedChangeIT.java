@@ -4,7 +4,6 @@ import static dev.tasuki.activities.tests.kubernetes.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.activities.kubernetes.view.ChangeMark;
-import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.kubernetes.ApplyObject;
 import dev.tasuki.catalogue.kubernetes.PatchObject;
@@ -14,7 +13,8 @@ import dev.tasuki.catalogue.kubernetes.workload.Rollout;
 import dev.tasuki.catalogue.kubernetes.workload.Scale;
 import dev.tasuki.catalogue.kubernetes.workload.SetResources;
 import dev.tasuki.catalogue.kubernetes.workload.WorkloadHealth;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.values.error.RunbookError;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;

@@ -4,11 +4,11 @@ import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.activity.ActionHandler.Outcome;
-import dev.tasuki.attempt.Look;
+import dev.tasuki.activities.handler.ActionHandler.Outcome;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;
 import dev.tasuki.catalogue.kubernetes.workload.RolloutStatus;
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.values.error.RunbookException;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.Deployment;

@@ -3,11 +3,11 @@ package dev.tasuki.activities.tests.kubernetes;
 import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.helm.HelmHistory;
 import dev.tasuki.catalogue.helm.HelmRollback;
 import dev.tasuki.catalogue.mesh.CheckMesh;
+import dev.tasuki.protocol.attempt.Look;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.time.Duration;
 import java.util.List;

@@ -4,10 +4,10 @@ import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.argocd.ReadPauseStatus;
 import dev.tasuki.catalogue.gitops.MergeFix;
 import dev.tasuki.catalogue.gitops.TraceFault;
+import dev.tasuki.protocol.attempt.Look;
 import dev.tasuki.sandbox.git.HostedProject;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;

@@ -4,7 +4,6 @@ import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.kubernetes.AccessReview;
 import dev.tasuki.catalogue.kubernetes.ApiHealth;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
@@ -12,6 +11,7 @@ import dev.tasuki.catalogue.kubernetes.node.DrainPlan;
 import dev.tasuki.catalogue.kubernetes.node.TaintNode;
 import dev.tasuki.catalogue.kubernetes.node.UntaintNode;
 import dev.tasuki.catalogue.kubernetes.workload.Scale;
+import dev.tasuki.protocol.attempt.Look;
 import io.fabric8.kubernetes.api.model.Taint;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.tasuki.activities.tests.plugin;
 
 import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.plugin.ContextSources;
 import dev.tasuki.activities.plugin.SdkHandlers;
-import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.declared.ActionOrigin;
 import dev.tasuki.catalogue.declared.ContractFile;
 import dev.tasuki.catalogue.declared.DeclaredAction;

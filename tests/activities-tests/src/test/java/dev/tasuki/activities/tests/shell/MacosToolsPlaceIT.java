@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.activities.script.ScriptState;
 import dev.tasuki.activities.script.shell.ShellPlace;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

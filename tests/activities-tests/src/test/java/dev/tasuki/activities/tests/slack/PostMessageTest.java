@@ -2,15 +2,15 @@ package dev.tasuki.activities.tests.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.slack.IncidentRouting;
 import dev.tasuki.activities.slack.PostMessageHandler;
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.slack.PostMessage.Input;
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.sandbox.slack.FakeSlack;
 import dev.tasuki.sandbox.slack.SlackFixture;
 import dev.tasuki.sandbox.slack.Views;

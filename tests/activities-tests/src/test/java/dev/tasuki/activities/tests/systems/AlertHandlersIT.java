@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.activities.outbound.StepMarks;
 import dev.tasuki.activities.outbound.SystemRequest;
-import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.alert.AlertState;
 import dev.tasuki.catalogue.alert.QueryAlerts;
 import dev.tasuki.catalogue.alert.Silence;
@@ -13,6 +12,7 @@ import dev.tasuki.catalogue.alert.Unsilence;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.processes.ChildProcess;
+import dev.tasuki.protocol.attempt.ProbeAnswer;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.sandbox.process.MonitoringServers;
 import dev.tasuki.sandbox.tools.NeededTool;

@@ -24,7 +24,7 @@ import dev.tasuki.catalogue.systems.UpdateTicket;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.protocol.doctor.Diagnosis;
-import dev.tasuki.record.Target;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.util.List;

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.pipeline.RunPipeline;
 import dev.tasuki.catalogue.pipeline.RunPipeline.Input;
 import dev.tasuki.catalogue.pipeline.RunPipeline.Output;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.attempt.ProbeAnswer;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.systems.ReceivedRequest;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Map;

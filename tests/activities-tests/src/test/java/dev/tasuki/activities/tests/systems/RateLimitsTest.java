@@ -9,7 +9,7 @@ import dev.tasuki.catalogue.alert.QueryDatadog;
 import dev.tasuki.catalogue.pipeline.RunPipeline;
 import dev.tasuki.catalogue.systems.CreateTicket;
 import dev.tasuki.catalogue.systems.PagerEvent;
-import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.error.RunbookError;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;

@@ -1,13 +1,13 @@
 package dev.tasuki.activities.tests.systems;
 
-import dev.tasuki.activity.Attempt;
-import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.RunReference;
+import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.activities.handler.Proven;
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
+import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.signed.AlertOrigin;
-import dev.tasuki.trust.Proven;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.Target;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.systems.CreateTicket;
 import dev.tasuki.catalogue.systems.FindTickets;
 import dev.tasuki.catalogue.systems.GetTicket;
 import dev.tasuki.catalogue.systems.UpdateTicket;
+import dev.tasuki.protocol.attempt.ProbeAnswer;
 import dev.tasuki.sandbox.fake.Moment;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
