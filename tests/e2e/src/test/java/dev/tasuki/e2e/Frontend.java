@@ -43,7 +43,7 @@ final class Frontend implements AutoCloseable {
   private final Path settings;
 
   Frontend(Sandbox sandbox) {
-    this.binary = TestingTasuki.tools().fetch().temporal();
+    this.binary = TestingTasuki.tools().fetchPinnedTemporal();
     this.address = sandbox.temporalAddress();
     this.namespace = sandbox.namespace();
     this.settings = sandbox.configuration();
@@ -207,7 +207,7 @@ final class Frontend implements AutoCloseable {
 
   /** Temporal removes the run and its history in its own time. */
   void delete(String run) {
-    ProgramOutput said = said("workflow", "delete", "--workflow-id", run, "--yes");
+    ProgramOutput said = said("workflow", "delete", "--workflow-id", run);
     assertThat(said.code()).as(said.text()).isZero();
   }
 
