@@ -62,7 +62,7 @@ public final class ScheduleKeeper {
    */
   public void keep() {
     // A standby would record the active side's pauses as its own, and miss their end.
-    if (side.standsBy()) {
+    if (!side.checkIn()) {
       settledUntil = Instant.MIN;
       return;
     }
