@@ -246,7 +246,7 @@ public final class Dialogs {
 
   /** Whoever types this may want to end a drill at once, and is told how. */
   private static SlackReply drill(PersonRequest visit, TypedCommand typed) {
-    throw Declined.usage("dialog.typed.drill");
+    throw Declined.usage("dialog.typed.no-drills");
   }
 
   private static SlackReply unknown(PersonRequest visit) {
