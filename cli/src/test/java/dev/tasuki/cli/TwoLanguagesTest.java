@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class TwoLanguagesTest {
   private static final Path MODULES = Path.of("..");
   private static final String ENGLISH = "_en.properties";
-  private static final Pattern HOLE = Pattern.compile("\\{[+#]?([0-9])");
+  private static final Pattern HOLE = Pattern.compile("\\{[+]?([0-9])");
 
   /** Where a handler says what would happen. */
   private static final Pattern EFFECT =

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.message.WithEnglish;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -101,8 +100,6 @@ public record PlannedStep(
   }
 
   public PlannedStep {
-    // An older starter does not send it.
-    whenInWords = Objects.requireNonNullElse(whenInWords, "");
     words = List.copyOf(words);
     locks = List.copyOf(locks);
     guards = List.copyOf(guards);

@@ -6,6 +6,7 @@ import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

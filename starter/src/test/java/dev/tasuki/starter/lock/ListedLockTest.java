@@ -39,7 +39,7 @@ final class ListedLockTest {
 
   private static ListedRun run(String state, String holds) {
     return new ListedRun(
-        listed(RUN, Map.of(RunMemo.STATE, state, RunMemo.LINE, RunLine.of(NOW, List.of(holds)))));
+        listed(RUN, Map.of(RunMemo.STATE, state, RunMemo.LINE, new RunLine(NOW, List.of(holds)))));
   }
 
   @Test

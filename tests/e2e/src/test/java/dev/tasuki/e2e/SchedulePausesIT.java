@@ -107,7 +107,7 @@ final class SchedulePausesIT {
     Path journal = sandbox.folder().resolve("journal");
     Path away = Files.move(journal, journal.resolveSibling("away"));
     assertThat(in(UNTOUCHED).state()).isEqualTo(State.REFUSED);
-    assertThat(in(UNTOUCHED).note()).contains("journal");
+    assertThat(in(UNTOUCHED).noteText().english()).contains("journal");
     WorkflowStub waking = wake(in(UNTOUCHED));
     var _ =
         await(
@@ -125,7 +125,7 @@ final class SchedulePausesIT {
   private void assertPaused(String zone, String note) {
     ScheduleSummary schedule = in(zone);
     assertThat(schedule.state()).isEqualTo(State.PAUSED);
-    assertThat(schedule.note()).isEqualTo(note);
+    assertThat(schedule.noteText().english()).isEqualTo(note);
     assertThat(wake(schedule).getResult(String.class)).isEmpty();
   }
 

@@ -27,9 +27,7 @@ final class ManualLinksTest {
   @Test
   void everyPathOfTheManualThatTheProductPrintsExists() throws Exception {
     List<String> printed = new ArrayList<>();
-    for (String file :
-        Checkout.files(
-            "*/src/main/*", "deploy", "runbook-defs/library", ":!*.md", ":!*/message/released*")) {
+    for (String file : Checkout.files("*/src/main/*", "deploy", "runbook-defs/library", ":!*.md")) {
       String text = Files.readString(CHECKOUT.resolve(file), ISO_8859_1);
       if (text.contains("docs/")) {
         MANUAL_PATH.matcher(text).results().map(MatchResult::group).forEach(printed::add);

@@ -197,7 +197,7 @@ public final class Interpreter {
     return views.folded(selection);
   }
 
-  /** The view that goes into the history, which an earlier release must be able to replay. */
+  /** The view that goes into the history. Stored histories replay only if it stays the same. */
   public RunView announced() {
     return run.memory.follows(RuleChange.LONG_LOOPS_ARE_FOLDED)
         ? folded(ItemSelection.SAMPLES).orElseThrow()

@@ -23,10 +23,7 @@ public enum ActionPhase {
   FOLLOW("", "/follow"),
   /** Removes what an {@link Execution} has left at its place. */
   RELEASE("", "/release"),
-  /**
-   * Ends what an attempt has left open. It has a prefix, because an older worker would take an
-   * unknown suffix for the action itself.
-   */
+  /** Ends what an attempt has left open. */
   CLEAN_UP("tasuki.clean-up/", "");
 
   private final String prefix;

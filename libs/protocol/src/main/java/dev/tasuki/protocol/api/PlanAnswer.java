@@ -9,7 +9,6 @@ import dev.tasuki.values.message.WithEnglish;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -70,9 +69,8 @@ public record PlanAnswer(
       List<String> undoTitles,
       boolean ruledOut) {
     public Change {
-      // An older starter does not send these.
-      undoTitles = List.copyOf(Objects.requireNonNullElse(undoTitles, List.of()));
-      when = List.copyOf(Objects.requireNonNullElse(when, List.of()));
+      undoTitles = List.copyOf(undoTitles);
+      when = List.copyOf(when);
     }
   }
 

@@ -94,7 +94,6 @@ public record ChangeRow(
     if (change.undoText().isEmpty() || change.undoText().equals(Text.of("value.none"))) {
       return Text.of("planned.undo.unknown").in(language);
     }
-    // An older starter sends no titles.
     return Text.of("planned.undo", change.undoText().in(language)).in(language);
   }
 }

@@ -100,7 +100,7 @@ final class Placeholders {
     List<Hole> holes = new ArrayList<>();
     for (int at = sentence.indexOf('{'); at >= 0; at = sentence.indexOf('{', at + 1)) {
       boolean isText = sentence.startsWith("{+", at);
-      int digit = at + (isText || sentence.startsWith("{#", at) ? 2 : 1);
+      int digit = at + (isText ? 2 : 1);
       boolean isNumber = sentence.startsWith(",number}", digit + 1);
       int argument =
           isNumber || sentence.startsWith("}", digit + 1) ? sentence.charAt(digit) - '0' : -1;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Immutable, and safe to use in workflow code.
  *
  * <pre>{@code
- * Text.of("drain.of", 3, "shop/api")   // drain.of=pods of {1}: {#0}
+ * Text.of("drain.of", 3, "shop/api")   // drain.of=pods of {1}: {0}
  * Text.of("undo.none-because", Text.of("delete.already-gone", pod)) // an argument may be a Text
  * Text.literal(step.message())          // written by an author or another system
  * Text.join("; ", effects)

@@ -270,8 +270,8 @@ public record ApprovalCard(
   }
 
   /**
-   * A worker of an earlier release does not list the requester. Names with a colon are of alerts
-   * and schedules, which decide nothing anyway.
+   * A request that an earlier release has stored does not list the requester. Names with a colon
+   * are of alerts and schedules, which decide nothing anyway.
    */
   private static List<String> excluded(RunView run, OpenApproval request, Locale language) {
     List<ExcludedApprover> all =

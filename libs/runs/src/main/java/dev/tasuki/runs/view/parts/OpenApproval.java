@@ -62,8 +62,8 @@ public record OpenApproval(
     excluded = List.copyOf(excluded);
     loops = List.copyOf(loops);
     bound = List.copyOf(bound);
-    // An open approval request always lacks one; a worker of an earlier release does not say
-    // which.
+    // An open approval request always lacks one; one that an earlier release has stored does
+    // not say which.
     missing = missing.isEmpty() ? approvals : missing.stream().map(List::copyOf).toList();
   }
 
