@@ -14,13 +14,14 @@
  * <ol>
  *   <li>{@code claim}, when the run reaches the gate. The gate then asks approvers.
  *   <li>{@code Trust.checkChange}, before the handler gets a change.
- *   <li>{@code Trust.checkBeforeSending}, directly before the first request of that change, and
- *       before each further one if the change is safe to repeat.
+ *   <li>{@code Trust.checkBeforeSending}, which {@code ActionActivity} calls directly before the
+ *       first request of that change, and before each further one if the change is safe to repeat.
+ *       Any other change runs to its end, because half of it would be an unknown outcome.
  * </ol>
  *
  * <p>The last two use a reading of Temporal and the journal that is less than two seconds old. They
- * throw {@code APPROVAL_STALE}, upon which the run asks approvers. Undo and {@code finally} steps
- * are exempt, so that a run can still roll back.
+ * throw {@code APPROVAL_STALE}, upon which the run asks approvers. Undo and {@code finally} steps,
+ * which the code calls asides, are exempt, so that a run can still roll back.
  */
 @NullMarked
 package dev.tasuki.activities.trust;

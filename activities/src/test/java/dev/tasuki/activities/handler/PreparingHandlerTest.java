@@ -101,7 +101,7 @@ final class PreparingHandlerTest {
   }
 
   @Test
-  void aLookOfAnOwnActionIsNotTranslatedButOneOfAnOldHistoryIs() {
+  void aLookOfAnOwnActionOrOfAnOldHistoryIsNotTranslated() {
     String effect = "the pod is gone";
     Look own = new Look(new TreeMap<>(), List.of(effect), Fidelity.FULL);
     ObjectNode stored = Json.read(Json.write(own), ObjectNode.class);
@@ -110,7 +110,7 @@ final class PreparingHandlerTest {
     Look old = Json.read(stored.toString(), Look.class);
 
     assertThat(carried.effectTexts().getFirst().in(Locale.JAPANESE)).isEqualTo(effect);
-    assertThat(old.effectTexts().getFirst().in(Locale.JAPANESE)).doesNotContain("is gone");
+    assertThat(old.effectTexts().getFirst().in(Locale.JAPANESE)).isEqualTo(effect);
   }
 
   @Test

@@ -37,8 +37,8 @@ final class RecentAlertsTest {
       assertThat(later.list())
           .hasSize(RecentAlerts.MOST)
           .first()
-          .extracting("count", "message")
-          .containsExactly(3L, "new");
+          .extracting("count", "messageText")
+          .containsExactly(3L, Text.literal("new"));
     }
   }
 

@@ -95,14 +95,14 @@ final class RunTextsTest {
   }
 
   @Test
-  void whatAnEarlierReleaseCarriedOverIsStillTranslated() {
+  void whatAnEarlierReleaseCarriedOverIsShownInEnglish() {
     RunMemory memory =
         Json.read(
             "{\"notes\":[\"Denied.\"],\"steps\":{\"a\":{\"detail\":\"guards are read\"}}}",
             RunMemory.class);
-    assertThat(memory.notes().getFirst().in(JAPANESE)).isEqualTo("却下しました。");
+    assertThat(memory.notes().getFirst().in(JAPANESE)).isEqualTo("Denied.");
     assertThat(List.copyOf(memory.steps.values()).getFirst().detail().in(JAPANESE))
-        .isEqualTo("ガードを確認中");
+        .isEqualTo("guards are read");
   }
 
   private static String inTokyo(String times) {

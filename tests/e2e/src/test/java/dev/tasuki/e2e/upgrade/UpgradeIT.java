@@ -1,6 +1,8 @@
 package dev.tasuki.e2e.upgrade;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.tasuki.e2e.Recovery;
 import dev.tasuki.processes.Await;
@@ -10,6 +12,7 @@ import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.OnlyInLongSuite;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +20,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +92,33 @@ final class UpgradeIT {
       assertThat(sandbox.kubernetes().effects().repeated()).isEmpty();
       assertThat(sandbox.aws().effects().repeated()).isEmpty();
     }
+  }
+
+  @Test
+  void aForgottenWorkerOfTheLastReleaseRefusesANewRun(
+      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
+    ReleasedBuild release = ReleasedBuild.fetch(ReleasedBuild.formats().getLast());
+    SandboxOptions options = SandboxOptions.quiet(ReleasedBuild.HOME, folder.resolve("sandbox"));
+    try (Sandbox sandbox = Sandbox.prepare(options);
+        TeamServers team = new TeamServers(folder.resolve("team"), sandbox, Map.of())) {
+      team.makeKeys(release);
+      writeRunbooks(team, release);
+      team.setUp(Instant.EPOCH);
+      var _ = team.worker(release, "forgotten-worker");
+      var _ = team.starter("starter");
+      Recovery recovery = Recovery.ofSomeNode(sandbox);
+
+      String run = recovery.alert();
+
+      Path log = folder.resolve("team/forgotten-worker.log");
+      String refusal = run + ".*" + RunbookError.SIGNATURE_REFUSED.id();
+      assertThat(Await.until(ROLL_OUT, () -> has(log, refusal))).as("%s", log).isTrue();
+      recovery.assertUntouched();
+    }
+  }
+
+  private static boolean has(Path log, String pattern) {
+    return Pattern.compile(pattern).matcher(contentOf(log.toFile(), UTF_8)).find();
   }
 
   /** Beside the shipped library: one that waits for a budget for seconds, and one with a child. */

@@ -4,8 +4,9 @@
  *
  * <h2>Who may change a gate's state</h2>
  *
- * <p>Only this package calls the transitions of {@code GateMemory}. All others ask {@code
- * Gatekeeper}. They may only note that work goes on, which keeps the approval of a rollout alive.
+ * <p>Only this package calls the transitions of {@code GateMemory}. {@code SubjectsTest} enforces
+ * that. All others ask {@code Gatekeeper}. They may only note that work goes on, which keeps the
+ * approval of a rollout alive.
  *
  * <pre>
  *           prepare               open           pass
@@ -27,8 +28,9 @@
  *       opening one, and gets no proof for a change.
  *   <li>{@code ApprovalRequests} closes a request that expires or cannot be prepared. {@code
  *       GateTimers} reminds and escalates before that.
- *   <li>{@code Gatekeeper} closes a gate when its step or the run is stopped, after a reset, when
- *       its lock is taken, and before a change that was accepted is repeated.
+ *   <li>{@code Gatekeeper} closes a gate when its step or the run is stopped, when its lock is
+ *       taken, and before a change that was accepted is repeated. After a reset, it closes a passed
+ *       gate, and renews an open request that has decisions.
  * </ul>
  *
  * <p>A passed gate proves nothing by itself: the worker checks the proof of each change, in the

@@ -101,10 +101,9 @@ final class TimelineTextsTest {
   }
 
   @Test
-  void theEnglishOfAnEarlierReleaseIsStillTranslated() {
+  void theEnglishOfAnEarlierReleaseIsShownAsItIsInAJapaneseSentence() {
     assertThat(inJapanese(signed(RELEASED, "", "", "")))
-        .contains("jiro は電話に出ませんでした", "が変更を行いました: Denied.")
-        .doesNotContain("保留中です: Denied.");
+        .contains("jiro did not pick up the phone", "が変更を行いました: Denied.", "保留中です: Denied.");
   }
 
   /** An earlier release made no notice of a fact, and a replay has to do the same. */
