@@ -36,7 +36,7 @@ final class Adoptions {
       return;
     }
     try {
-      approvals.board().approvals().stream()
+      approvals.reconcile().approvals().stream()
           .filter(it -> it.bound().isEmpty() && it.whyOver(clock.instant()).isEmpty())
           .forEach(it -> approvals.adopt(it, steps -> partsOf(steps, it.terms())));
       done = true;

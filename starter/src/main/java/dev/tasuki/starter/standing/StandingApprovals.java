@@ -396,7 +396,7 @@ public final class StandingApprovals implements StandingService {
                     approval.id(), text(approval).steps().map(parts).orElse(List.of())));
   }
 
-  StandingBoard board() {
+  StandingBoard reconcile() {
     return watch.reconcile();
   }
 

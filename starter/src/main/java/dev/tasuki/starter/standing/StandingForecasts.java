@@ -156,7 +156,7 @@ public final class StandingForecasts {
   /** Empty if it cannot be read, which must fail neither a list of schedules nor a reload. */
   private Optional<StandingBoard> board() {
     try {
-      return Optional.of(approvals.board());
+      return Optional.of(approvals.reconcile());
     } catch (RunbookException e) {
       LOG.warn("the standing approvals cannot be read: {}", e.getMessage());
       return Optional.empty();

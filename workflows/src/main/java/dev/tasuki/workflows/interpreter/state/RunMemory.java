@@ -98,7 +98,9 @@ public final class RunMemory {
   /** For {@code Clicks}: the reply to each click, so that a resent click counts once. */
   public final SortedMap<String, String> clicks = new TreeMap<>();
 
-  /** The translatable form of {@link #clicks}. Earlier releases kept only the English. */
+  /**
+   * The texts of {@link #clicks}. Both stay, because a replay depends on the length of this state.
+   */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public final SortedMap<String, Text> clickTexts = new TreeMap<>();
 
