@@ -41,6 +41,12 @@
       <artifactId>micronaut-management</artifactId>
     </dependency>
     <dependency>
+      <!-- The HTTP server loads one of its classes for every request, although it declares it as optional. -->
+      <groupId>io.micronaut</groupId>
+      <artifactId>micronaut-json-core</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>io.micronaut.micrometer</groupId>
       <artifactId>micronaut-micrometer-core</artifactId>
     </dependency>
