@@ -4,8 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.values.json.Json;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /** Writes the runbooks of a seed. It tries again until {@code tasuki check} accepts them. */
@@ -134,11 +137,19 @@ final class RandomRunbooks {
     }
   }
 
-  /** Empties the lists of some loops, and gives others equal items. */
+  /**
+   * Empties the lists of some loops, and gives others equal items. No list of a cleanup is emptied,
+   * because the invariants expect an effect of each undo and {@code finally}.
+   */
   private void spoilLists() {
+    Set<JsonNode> inCleanups = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (String key : List.of("undo", "finally")) {
+      files.findValues(key).forEach(steps -> inCleanups.addAll(steps.findValues("foreach")));
+    }
     for (JsonNode each : files.findValues("foreach")) {
       if (chance(70)) {
-        ((ObjectNode) each).put("in", any("['a'].filter(it, it == run.id)", EQUAL_ITEMS));
+        String list = any("['a'].filter(it, it == run.id)", EQUAL_ITEMS);
+        ((ObjectNode) each).put("in", inCleanups.contains(each) ? EQUAL_ITEMS : list);
       }
     }
   }
