@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.history;
 
+import dev.tasuki.values.error.Explained;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
-import dev.tasuki.values.problem.Explained;
 import io.temporal.common.converter.DataConverterException;
 
 /** A value that no starter or worker wrote for the place where it was found. */

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.aws.call;
 
 import dev.tasuki.activities.dispatch.TargetFailure;
+import dev.tasuki.values.error.Explained;
 import dev.tasuki.values.message.Text;
-import dev.tasuki.values.problem.Explained;
 
 /** AWS was not reached, or nothing readable came back in time. */
 public final class NoAwsAnswer extends RuntimeException implements Explained {

@@ -1,10 +1,10 @@
 package dev.tasuki.protocol.telemetry;
 
 import dev.tasuki.values.error.ErrorCategory;
+import dev.tasuki.values.error.Explained;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.problem.CauseText;
-import dev.tasuki.values.problem.Explained;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;

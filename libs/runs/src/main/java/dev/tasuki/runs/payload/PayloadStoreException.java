@@ -1,8 +1,8 @@
 package dev.tasuki.runs.payload;
 
+import dev.tasuki.values.error.Explained;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
-import dev.tasuki.values.problem.Explained;
 import java.io.IOException;
 
 /** A store could not do what it was asked. */

@@ -2,6 +2,7 @@ package dev.tasuki.values.altered;
 
 import dev.tasuki.values.altered.Alteration.Kind;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ShortText;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -37,7 +38,9 @@ public final class AlterationLog {
 
   /** Takes the reports that this thread makes while it does the work. */
   public <T> T during(Supplier<T> work) {
-    return ScopedValue.where(CURRENT, this).call(work::get);
+    return ScopedValue.where(CURRENT, this)
+        .where(ShortText.CUTS, AlterationLog::shortened)
+        .call(work::get);
   }
 
   /** Lets work on another thread report to the log of this one. */

@@ -1,7 +1,6 @@
 package dev.tasuki.values.error;
 
 import dev.tasuki.values.message.Text;
-import dev.tasuki.values.problem.Explained;
 
 /**
  * An error with its code, where a method cannot return it. The message follows the style of all

@@ -1,9 +1,12 @@
 package dev.tasuki.values.message;
 
-import dev.tasuki.values.altered.AlterationLog;
+import java.util.function.UnaryOperator;
 
 /** Cuts a text that is too long for where it is shown or stored. */
 public final class ShortText {
+  /** Where it is bound, each text that was cut passes through it, so that a cut can be traced. */
+  public static final ScopedValue<UnaryOperator<String>> CUTS = ScopedValue.newInstance();
+
   private ShortText() {}
 
   /**
@@ -19,6 +22,6 @@ public final class ShortText {
     if (end > 0 && Character.isHighSurrogate(text.charAt(end - 1))) {
       end--;
     }
-    return AlterationLog.shortened(text.substring(0, end) + "…");
+    return CUTS.orElse(UnaryOperator.identity()).apply(text.substring(0, end) + "…");
   }
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.values.problem;
 
+import dev.tasuki.values.error.Explained;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 

@@ -1,4 +1,4 @@
-package dev.tasuki.values.problem;
+package dev.tasuki.values.error;
 
 import dev.tasuki.values.message.Text;
 
