@@ -1,7 +1,6 @@
 package dev.tasuki.testrunner;
 
 import dev.tasuki.catalogue.Catalogue;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runbook.pinned.GroupsNamed;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.PersonAct;
@@ -9,6 +8,7 @@ import dev.tasuki.runbook.testing.RunbookTest;
 import dev.tasuki.runbook.testing.RunbookTestCase;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.OpenItems;
 import dev.tasuki.testrunner.result.CaseLog;

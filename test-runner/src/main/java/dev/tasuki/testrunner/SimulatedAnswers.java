@@ -1,7 +1,6 @@
 package dev.tasuki.testrunner;
 
 import dev.tasuki.catalogue.Catalogue;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runbook.input.ChangedInputs;
 import dev.tasuki.runbook.testing.PersonAct;
 import dev.tasuki.runbook.testing.PersonAct.Deed;
@@ -13,6 +12,7 @@ import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;

@@ -1,8 +1,8 @@
 package dev.tasuki.testrunner;
 
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runbook.testing.PersonAct;
 import dev.tasuki.runbook.testing.PersonAct.Deed;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;

@@ -2,7 +2,7 @@ package dev.tasuki.worker;
 
 import dev.tasuki.configuration.Protections;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.workflows.targetcount.TargetCountWorkflow;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

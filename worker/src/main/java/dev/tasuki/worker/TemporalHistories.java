@@ -6,7 +6,7 @@ import com.google.protobuf.Timestamp;
 import dev.tasuki.activities.trust.ChildOrder;
 import dev.tasuki.activities.trust.ExecutionStart;
 import dev.tasuki.activities.trust.RunHistories;
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Canceller;
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.RunReference;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.history.v1.WorkflowExecutionCancelRequestedEventAttributes;
 import io.temporal.api.workflowservice.v1.GetWorkflowExecutionHistoryResponse;

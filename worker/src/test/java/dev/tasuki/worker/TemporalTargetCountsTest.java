@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.protocol.activity.TargetClaim;
 import dev.tasuki.protocol.activity.TargetClaim.Totals;
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.workflows.run.TaskQueues;
 import dev.tasuki.workflows.targetcount.TargetCountOfRun;
 import dev.tasuki.workflows.targetcount.TargetCountWorkflow;

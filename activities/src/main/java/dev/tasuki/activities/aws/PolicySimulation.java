@@ -6,7 +6,7 @@ import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.activities.aws.sdk.SdkCalls;
 import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.configuration.targets.Account;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.runbook.iam.IamStatement;
 import dev.tasuki.runbook.iam.IdentityRights;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.aws;
 
 import dev.tasuki.activities.handler.Proven;
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.values.json.Json;
 import java.net.IDN;
 

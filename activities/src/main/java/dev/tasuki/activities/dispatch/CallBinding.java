@@ -1,7 +1,7 @@
 package dev.tasuki.activities.dispatch;
 
 import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.binding.Destinations;
 import dev.tasuki.runs.binding.Binding;
 import dev.tasuki.runs.binding.BoundPart;

@@ -2,10 +2,10 @@ package dev.tasuki.activities.dispatch;
 
 import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.handler.Proven;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.protocol.attempt.ActionCall;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.json.Json;
 import io.temporal.activity.Activity;

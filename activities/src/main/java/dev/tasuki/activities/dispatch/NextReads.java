@@ -1,9 +1,9 @@
 package dev.tasuki.activities.dispatch;
 
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.activity.NextAnswer;
 import dev.tasuki.protocol.activity.NextRead;
-import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.values.json.Json;
 import io.temporal.failure.ApplicationFailure;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.tasuki.activities.dispatch;
 
 import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.catalogue.ContractFacts;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 
 /** Adds to the preview of any action what its handler does not know. */
 @FunctionalInterface

@@ -2,8 +2,8 @@ package dev.tasuki.activities.dispatch;
 
 import dev.tasuki.activities.handler.ActionHandler;
 import dev.tasuki.activities.handler.DetachedHandler;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.ActionPhase;
-import dev.tasuki.protocol.attempt.ActionCall;
 
 /** How much a call has to prove before its handler sees it. */
 enum RequiredProof {

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.dispatch;
 
 import dev.tasuki.activities.trust.Caller;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;

@@ -2,11 +2,11 @@ package dev.tasuki.activities.dispatch;
 
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.activity.SharedAnswer;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.values.json.Json;
 import io.temporal.failure.ApplicationFailure;
 import java.time.Duration;

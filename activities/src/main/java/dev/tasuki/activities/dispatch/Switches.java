@@ -1,7 +1,7 @@
 package dev.tasuki.activities.dispatch;
 
 import dev.tasuki.activities.handler.SwitchedOff;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.failover.Replication;
 
 /** Checks for pauses and freezes just before each change, using state at most 5 seconds old. */

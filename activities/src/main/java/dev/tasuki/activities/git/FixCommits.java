@@ -2,7 +2,7 @@ package dev.tasuki.activities.git;
 
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.catalogue.answer.Masks;
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.RunReference;
 import java.io.IOException;
 import java.util.Optional;
 import org.eclipse.jgit.revwalk.RevCommit;

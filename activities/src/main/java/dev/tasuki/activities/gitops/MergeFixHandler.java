@@ -23,7 +23,7 @@ import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.catalogue.git.MergePullRequest;
 import dev.tasuki.catalogue.gitops.FaultyValue;
 import dev.tasuki.catalogue.gitops.MergeFix;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortList;

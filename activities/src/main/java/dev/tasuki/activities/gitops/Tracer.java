@@ -14,7 +14,7 @@ import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.catalogue.gitops.TraceFault;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Offer;
 import dev.tasuki.catalogue.kubernetes.fixes.FixLookup;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.InstantSource;

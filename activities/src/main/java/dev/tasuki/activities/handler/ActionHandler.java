@@ -1,8 +1,8 @@
 package dev.tasuki.activities.handler;
 
 import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.protocol.attempt.Look;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.Look;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
 

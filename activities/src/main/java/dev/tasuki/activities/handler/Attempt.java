@@ -1,8 +1,8 @@
 package dev.tasuki.activities.handler;
 
 import dev.tasuki.catalogue.Timing;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.LiveLine;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package dev.tasuki.activities.handler;
 
 import dev.tasuki.activities.handler.ActionHandler.Outcome;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.protocol.attempt.ActionCall;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.ActionCall;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.runs.start.Mode;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.handler;
 
 import dev.tasuki.catalogue.ContractFacts;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.handler;
 
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.start.RunReference;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

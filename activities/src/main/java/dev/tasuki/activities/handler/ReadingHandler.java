@@ -1,6 +1,6 @@
 package dev.tasuki.activities.handler;
 
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.TreeMap;

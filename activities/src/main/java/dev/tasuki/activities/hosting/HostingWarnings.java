@@ -4,7 +4,7 @@ import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.dispatch.PreviewWarnings;
 import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.catalogue.ContractFacts;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.runs.view.asked.HostingWarning;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.outbound;
 
-import dev.tasuki.protocol.attempt.ActionAnswer;
-import dev.tasuki.protocol.attempt.ActionCall;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ActionAnswer;
+import dev.tasuki.protocol.activity.ActionCall;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import dev.tasuki.activities.kubernetes.access.ClusterLogin;
 import dev.tasuki.activities.kubernetes.access.Identity;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.declared.DeclaredAction;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.sdk.Context;
 import dev.tasuki.sdk.Json;

@@ -3,7 +3,7 @@ package dev.tasuki.activities.plugin;
 import dev.tasuki.activities.dispatch.AuditIds;
 import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.handler.Proven;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;

@@ -2,7 +2,7 @@ package dev.tasuki.activities.plugin;
 
 import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.catalogue.Repeat;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;

@@ -2,9 +2,9 @@ package dev.tasuki.activities.slack;
 
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.protocol.activity.Announcement;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.incident.IncidentAccess;
 import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;

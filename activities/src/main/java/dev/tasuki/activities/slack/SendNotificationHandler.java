@@ -8,7 +8,7 @@ import dev.tasuki.catalogue.slack.PostMessage;
 import dev.tasuki.catalogue.slack.PostMessage.Output;
 import dev.tasuki.catalogue.systems.SendNotification.Input;
 import dev.tasuki.configuration.policy.Member;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.blockkit.SlackText;

@@ -4,7 +4,7 @@ import dev.tasuki.activities.handler.Proven;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.values.message.Text;
 
 /** Authorizes a call before its handler runs. Implementations are thread-safe. */

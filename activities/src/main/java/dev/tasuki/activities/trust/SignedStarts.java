@@ -2,13 +2,13 @@ package dev.tasuki.activities.trust;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.Descent;
-import dev.tasuki.protocol.attempt.ActionCall;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;

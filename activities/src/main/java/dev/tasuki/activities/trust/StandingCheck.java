@@ -1,11 +1,10 @@
 package dev.tasuki.activities.trust;
 
 import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.protocol.approval.GateRequest;
-import dev.tasuki.protocol.attempt.ActionCall;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.protocol.journal.StandingEntries;
 import dev.tasuki.protocol.policy.Quorum;
@@ -25,6 +24,7 @@ import dev.tasuki.runs.standing.StandingProof;
 import dev.tasuki.runs.standing.StandingRecord;
 import dev.tasuki.runs.standing.StandingTerms;
 import dev.tasuki.runs.standing.StandingUse;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;

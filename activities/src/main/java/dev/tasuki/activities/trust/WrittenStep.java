@@ -2,8 +2,8 @@ package dev.tasuki.activities.trust;
 
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.approval.GateProof;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;

@@ -2,8 +2,8 @@ package dev.tasuki.activities.workflow;
 
 import dev.tasuki.configuration.WebUi;
 import dev.tasuki.configuration.workflow.WorkflowRoute;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.Execution;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;

@@ -8,7 +8,7 @@ import dev.tasuki.activities.handler.Proven;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.AccountRole;
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.RunReference;
 import java.io.IOException;
 import java.net.IDN;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.tasuki.activities.dispatch;
 
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.protocol.attempt.ActionCall;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.json.Json;
 import java.time.Instant;

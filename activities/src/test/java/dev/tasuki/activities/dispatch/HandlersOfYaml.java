@@ -21,7 +21,7 @@ import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runbook.input.Inputs;
 import dev.tasuki.values.error.RunbookError;

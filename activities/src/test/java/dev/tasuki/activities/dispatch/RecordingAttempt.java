@@ -1,7 +1,7 @@
 package dev.tasuki.activities.dispatch;
 
 import dev.tasuki.activities.handler.Attempt;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import java.time.Duration;

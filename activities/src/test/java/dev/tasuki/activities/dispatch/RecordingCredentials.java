@@ -5,7 +5,7 @@ import dev.tasuki.activities.trust.Caller;
 import dev.tasuki.activities.trust.Credentials;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import java.util.ArrayList;

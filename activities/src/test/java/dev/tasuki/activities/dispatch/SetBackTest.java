@@ -2,8 +2,8 @@ package dev.tasuki.activities.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.runs.pause.Failover;
 import java.time.Instant;
 import java.util.List;

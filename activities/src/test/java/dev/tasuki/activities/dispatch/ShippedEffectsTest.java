@@ -58,7 +58,7 @@ class ShippedEffectsTest {
     String source =
         """
         import dev.tasuki.activities.handler.Prepared;
-        import dev.tasuki.protocol.attempt.Look;
+        import dev.tasuki.protocol.activity.Look;
         import dev.tasuki.values.message.Text;
         import java.util.List;
 

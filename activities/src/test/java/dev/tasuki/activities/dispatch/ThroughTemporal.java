@@ -3,8 +3,8 @@ package dev.tasuki.activities.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.FailureDetails;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.values.json.Json;
 import io.temporal.activity.ActivityCancellationType;
 import io.temporal.activity.ActivityOptions;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.protocol.activity.EvidenceReference;
 import dev.tasuki.protocol.activity.EvidenceRequest;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.payload.PayloadFolder;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.values.error.RunbookError;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

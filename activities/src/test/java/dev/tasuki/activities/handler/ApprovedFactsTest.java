@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.activities.dispatch.Calls;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -9,7 +9,7 @@ import dev.tasuki.activities.dispatch.RecordingAttempt;
 import dev.tasuki.activities.kubernetes.access.FakeCluster;
 import dev.tasuki.activities.kubernetes.certificate.Requests;
 import dev.tasuki.catalogue.kubernetes.DecideCsr;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import java.util.List;

@@ -12,7 +12,7 @@ import dev.tasuki.activities.plugin.ChangeUnderTest.Output;
 import dev.tasuki.catalogue.declared.DeclaredInput;
 import dev.tasuki.configuration.plugin.PluginSettings;
 import dev.tasuki.configuration.secret.SecretReference;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.sdk.Context;
 import dev.tasuki.sdk.Preview;
 import dev.tasuki.sdk.Refusal;

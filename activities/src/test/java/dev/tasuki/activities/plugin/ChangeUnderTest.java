@@ -11,7 +11,7 @@ import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.catalogue.declared.DeclaredInput;
 import dev.tasuki.configuration.plugin.PluginSettings;
 import dev.tasuki.configuration.secret.Secrets;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.sdk.Change;
 import dev.tasuki.sdk.Context;
 import dev.tasuki.sdk.Preview;

@@ -12,7 +12,7 @@ import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.catalogue.declared.ContractFile;
 import dev.tasuki.catalogue.declared.DeclaredInput;
 import dev.tasuki.configuration.plugin.OwnActions;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.sdk.Change;
 import dev.tasuki.testing.PluginJars;
 import dev.tasuki.values.error.RunbookError;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.approval.ApprovalRequest;
 import dev.tasuki.protocol.approval.DigestTree;
 import dev.tasuki.protocol.approval.GateProof;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.signed.ContainFirst;
 import dev.tasuki.runs.signed.DecisionRecord;

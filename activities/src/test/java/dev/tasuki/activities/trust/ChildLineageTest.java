@@ -4,7 +4,6 @@ import static dev.tasuki.activities.trust.Verdicts.allowed;
 import static dev.tasuki.activities.trust.Verdicts.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runbook.pinned.AppliedSetting;
 import dev.tasuki.runbook.pinned.ChildVariant;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -13,6 +12,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;

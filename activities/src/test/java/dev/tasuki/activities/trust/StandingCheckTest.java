@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.configuration.policy.StandingRule;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.protocol.approval.GateRequest;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.protocol.journal.SignedEntries;

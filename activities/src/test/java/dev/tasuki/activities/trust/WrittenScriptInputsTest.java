@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.runbook.check.RunbookChecker;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.pinned.PinnedRunbook;

@@ -17,7 +17,7 @@ import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.catalogue.aws.operation.AwsShape;
 import dev.tasuki.catalogue.aws.operation.AwsShape.Member;
 import dev.tasuki.catalogue.value.AnswerCompletion;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;

@@ -2,12 +2,12 @@ package dev.tasuki.sandbox.slack;
 
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;

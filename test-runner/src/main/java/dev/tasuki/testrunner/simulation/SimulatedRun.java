@@ -1,11 +1,11 @@
 package dev.tasuki.testrunner.simulation;
 
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.workflows.interpreter.Interpreter;
 import dev.tasuki.workflows.interpreter.protocol.Event;

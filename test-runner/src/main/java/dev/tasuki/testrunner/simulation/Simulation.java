@@ -1,8 +1,8 @@
 package dev.tasuki.testrunner.simulation;
 
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.run.RunInput;

@@ -1,6 +1,6 @@
 package dev.tasuki.testrunner.simulation;
 
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.view.parts.OpenItems;
 import io.temporal.common.converter.Values;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.tasuki.bench;
 
-import dev.tasuki.protocol.attempt.ActionAnswer;
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunState;

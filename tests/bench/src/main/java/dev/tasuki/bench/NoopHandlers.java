@@ -1,13 +1,13 @@
 package dev.tasuki.bench;
 
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.protocol.activity.ActionAnswer;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.protocol.activity.NextAnswer;
 import dev.tasuki.protocol.approval.GatePolicy;
-import dev.tasuki.protocol.attempt.ActionAnswer;
-import dev.tasuki.protocol.attempt.ActionCall;
-import dev.tasuki.protocol.attempt.Look;
 import dev.tasuki.protocol.journal.AttemptEntries;
 import dev.tasuki.protocol.journal.Journal;
 import io.temporal.activity.Activity;

@@ -1,10 +1,10 @@
 package dev.tasuki.e2e;
 
 import dev.tasuki.activities.handler.Attempt;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.protocol.attempt.ActionCall;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.start.Target;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package dev.tasuki.simulator;
 
 import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.catalogue.script.RunScript;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.approval.GateStep;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import java.util.List;

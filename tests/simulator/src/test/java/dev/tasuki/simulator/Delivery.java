@@ -1,7 +1,7 @@
 package dev.tasuki.simulator;
 
 import dev.tasuki.catalogue.script.RunScript;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.values.error.RunbookError;
 import java.time.Duration;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.tasuki.simulator;
 
 import dev.tasuki.activities.trust.RunHistories;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.lock.LockAnswer;
 import dev.tasuki.protocol.lock.LockRequest;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.view.parts.OpenItems;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.run.RunInput;

@@ -1,6 +1,5 @@
 package dev.tasuki.simulator;
 
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.DecisionRecord;
@@ -9,6 +8,7 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.TakeRecord;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.view.StepView;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;

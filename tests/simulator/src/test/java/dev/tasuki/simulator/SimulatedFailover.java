@@ -1,6 +1,6 @@
 package dev.tasuki.simulator;
 
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.failover.Replication;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.workflows.failover.SideWatch;

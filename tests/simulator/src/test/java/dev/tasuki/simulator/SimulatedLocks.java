@@ -1,8 +1,8 @@
 package dev.tasuki.simulator;
 
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.protocol.lock.LockUpdate;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.lock.LockClaim;
 import dev.tasuki.workflows.lock.LockQueue;

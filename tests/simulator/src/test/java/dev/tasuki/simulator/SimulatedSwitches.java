@@ -1,8 +1,8 @@
 package dev.tasuki.simulator;
 
 import com.google.common.collect.Comparators;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.CancelledRun;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.protocol.pause.SwitchWaits;
 import dev.tasuki.runs.pause.Failover;

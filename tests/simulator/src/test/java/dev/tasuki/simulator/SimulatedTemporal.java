@@ -2,8 +2,8 @@ package dev.tasuki.simulator;
 
 import dev.tasuki.activities.trust.ChildOrder;
 import dev.tasuki.activities.trust.ExecutionStart;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.protocol.lock.LockAnswer;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.runs.signed.StartRecord;

@@ -1,6 +1,6 @@
 package dev.tasuki.simulator;
 
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import java.util.Optional;
 
 /** One step of one run. A loop's step has one for each item. */

@@ -2,7 +2,6 @@ package dev.tasuki.testrunner;
 
 import com.google.common.base.Throwables;
 import dev.tasuki.protocol.activity.ActivityNames;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.lock.LockAnswer;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -13,6 +12,7 @@ import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.SwitchRecord;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.testrunner.result.CaseLog;
 import dev.tasuki.testrunner.simulation.Surroundings;

@@ -2,7 +2,7 @@ package dev.tasuki.worker.pause;
 
 import dev.tasuki.activities.dispatch.Switches;
 import dev.tasuki.configuration.policy.Freeze;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.policy.Quorum;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signature.Verifier;

@@ -4,7 +4,7 @@ import dev.tasuki.activities.dispatch.Switches;
 import dev.tasuki.activities.handler.SwitchedOff;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.configuration.policy.Freeze;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.LostSwitches;
 import dev.tasuki.protocol.failover.Replication;

@@ -1,7 +1,6 @@
 package dev.tasuki.workflows.interpreter;
 
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.pause.Pause;
@@ -14,6 +13,7 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.TakeRecord;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;

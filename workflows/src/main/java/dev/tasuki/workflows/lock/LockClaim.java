@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.lock;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.lock.LockRequest;
+import dev.tasuki.runs.start.RunReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

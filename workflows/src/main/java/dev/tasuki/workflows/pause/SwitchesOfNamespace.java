@@ -4,7 +4,6 @@ import static dev.tasuki.workflows.handler.InWorkflow.allowed;
 import static dev.tasuki.workflows.handler.InWorkflow.now;
 
 import dev.tasuki.incidents.model.RestrictedIds;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.pause.Pause;
@@ -16,6 +15,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.handler.InWorkflow;
 import dev.tasuki.workflows.pause.SwitchesState.Told;

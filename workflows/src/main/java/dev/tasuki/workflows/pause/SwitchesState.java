@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.pause;
 
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.message.WithEnglish;
 import java.util.List;

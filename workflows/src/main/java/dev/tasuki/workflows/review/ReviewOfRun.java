@@ -3,7 +3,6 @@ package dev.tasuki.workflows.review;
 import static dev.tasuki.workflows.handler.InWorkflow.allowed;
 
 import dev.tasuki.protocol.activity.ActivityNames;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.notice.PageRequest;
 import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.protocol.policy.Quorum;
@@ -12,6 +11,7 @@ import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.BrokenGate;
 import dev.tasuki.runs.signed.ReviewRecord;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;

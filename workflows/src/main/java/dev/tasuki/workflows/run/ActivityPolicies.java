@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.run;
 
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.SharedCall;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import io.temporal.activity.ActivityCancellationType;

@@ -1,10 +1,10 @@
 package dev.tasuki.workflows.run;
 
 import dev.tasuki.catalogue.script.ScriptRules;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.SharedAnswer;
 import dev.tasuki.protocol.activity.SharedCall;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;

@@ -1,9 +1,9 @@
 package dev.tasuki.workflows.run;
 
+import dev.tasuki.protocol.activity.ActionAnswer;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.NextAnswer;
 import dev.tasuki.protocol.activity.NextRead;
-import dev.tasuki.protocol.attempt.ActionAnswer;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.protocol.Event;

@@ -3,7 +3,7 @@ package dev.tasuki.workflows.run;
 import static dev.tasuki.workflows.handler.InWorkflow.now;
 
 import dev.tasuki.protocol.activity.Announcement;
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.view.Reminders;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;

@@ -2,7 +2,7 @@ package dev.tasuki.workflows.run;
 
 import dev.tasuki.protocol.activity.Descent;
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.RunReference;
 import io.temporal.workflow.Workflow;
 import io.temporal.workflow.WorkflowInfo;
 import java.time.Instant;

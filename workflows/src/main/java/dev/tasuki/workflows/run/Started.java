@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.run;
 
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;

@@ -3,7 +3,7 @@ package dev.tasuki.workflows.targetcount;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.CountedTargets;
 import dev.tasuki.protocol.activity.TargetClaim;
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.RunReference;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;
 import io.temporal.workflow.UpdateMethod;

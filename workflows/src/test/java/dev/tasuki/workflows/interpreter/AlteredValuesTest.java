@@ -3,8 +3,8 @@ package dev.tasuki.workflows.interpreter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.protocol.activity.ExecutionReport;
-import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.runbook.check.RunbookChecker;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;

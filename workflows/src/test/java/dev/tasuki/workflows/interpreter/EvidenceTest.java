@@ -8,10 +8,10 @@ import static dev.tasuki.workflows.interpreter.SampleSteps.probed;
 import static dev.tasuki.workflows.interpreter.SampleSteps.sealed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.protocol.activity.ActionAnswer;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.EvidenceRequest;
 import dev.tasuki.protocol.activity.Keeping;
-import dev.tasuki.protocol.attempt.ActionAnswer;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.FinishOutcome;
 import dev.tasuki.runbook.definition.OnFailure;

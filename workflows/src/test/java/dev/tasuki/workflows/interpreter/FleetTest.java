@@ -8,9 +8,9 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.with;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.withScripts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.ItemCount;

@@ -8,10 +8,10 @@ import static dev.tasuki.workflows.interpreter.Seen.covers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.protocol.approval.GateStep;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.runbook.definition.OnDenied;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Verdict;

@@ -9,9 +9,9 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.until;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.protocol.approval.GateStep;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.OnTimeout;
 import dev.tasuki.runbook.definition.Step;

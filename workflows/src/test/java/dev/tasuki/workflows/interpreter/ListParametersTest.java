@@ -2,7 +2,7 @@ package dev.tasuki.workflows.interpreter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.runbook.definition.Step;

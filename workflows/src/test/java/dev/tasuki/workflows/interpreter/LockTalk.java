@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.interpreter;
 
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.protocol.lock.LockUpdate;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import java.time.Duration;

@@ -7,8 +7,8 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.timeout;
 import static dev.tasuki.workflows.interpreter.ScriptedCalls.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.protocol.attempt.ActionAnswer;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ActionAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;

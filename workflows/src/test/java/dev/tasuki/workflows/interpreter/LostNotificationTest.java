@@ -5,7 +5,7 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.onFailure;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.undoneBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.view.RunState;

@@ -1,6 +1,5 @@
 package dev.tasuki.workflows.interpreter;
 
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.DecisionRecord;
@@ -10,6 +9,7 @@ import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.runs.signed.TakeRecord;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;

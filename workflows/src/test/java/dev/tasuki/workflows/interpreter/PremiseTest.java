@@ -9,7 +9,7 @@ import static dev.tasuki.workflows.interpreter.SampleSteps.onPremise;
 import static dev.tasuki.workflows.interpreter.SampleSteps.withGuard;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.DecisionRecord;

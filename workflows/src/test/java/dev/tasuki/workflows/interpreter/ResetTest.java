@@ -8,10 +8,10 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.systems.DoTask;
+import dev.tasuki.protocol.activity.ActionAnswer;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.ActionPhase;
-import dev.tasuki.protocol.attempt.ActionAnswer;
-import dev.tasuki.protocol.attempt.ActionCall;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.runs.pause.Failover;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.DecisionRecord;

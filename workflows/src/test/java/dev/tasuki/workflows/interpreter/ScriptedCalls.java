@@ -1,18 +1,18 @@
 package dev.tasuki.workflows.interpreter;
 
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Canceller;
 import dev.tasuki.protocol.activity.EvidenceReference;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
+import dev.tasuki.protocol.activity.Look;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.ReviewAsked;
-import dev.tasuki.protocol.attempt.ActionAnswer;
-import dev.tasuki.protocol.attempt.Look;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
 import dev.tasuki.protocol.lock.LockAnswer;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.protocol.notice.PageRequest;

@@ -2,10 +2,10 @@ package dev.tasuki.workflows.interpreter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.approval.DigestTree;
 import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.protocol.approval.GateStep;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;

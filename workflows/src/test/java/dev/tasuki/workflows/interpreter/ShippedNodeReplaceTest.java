@@ -3,7 +3,7 @@ package dev.tasuki.workflows.interpreter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.protocol.attempt.ActionAnswer;
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.start.Mode;

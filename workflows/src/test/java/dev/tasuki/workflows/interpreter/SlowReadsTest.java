@@ -3,8 +3,8 @@ package dev.tasuki.workflows.interpreter;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.head;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.runbook.definition.ActionBuilder;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.pinned.PinnedRunbook;

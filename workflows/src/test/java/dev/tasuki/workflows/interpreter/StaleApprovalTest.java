@@ -9,11 +9,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.systems.DoTask;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.ActionPhase;
+import dev.tasuki.protocol.activity.Look;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.protocol.approval.GateStep;
-import dev.tasuki.protocol.attempt.ActionCall;
-import dev.tasuki.protocol.attempt.Look;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;

@@ -4,7 +4,7 @@ import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.gated;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.runbook.definition.Step;

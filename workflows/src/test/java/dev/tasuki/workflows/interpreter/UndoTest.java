@@ -14,8 +14,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.protocol.attempt.ActionAnswer;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ActionAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.runbook.definition.FinishOutcome;
 import dev.tasuki.runbook.definition.OnFailure;

@@ -3,8 +3,7 @@ package dev.tasuki.workflows.interpreter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.protocol.attempt.ActionAnswer;
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.protocol.lock.LockUpdate;
 import dev.tasuki.runbook.definition.Step;
@@ -22,6 +21,7 @@ import dev.tasuki.runs.signed.TakeRecord;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;

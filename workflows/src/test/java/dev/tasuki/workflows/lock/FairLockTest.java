@@ -2,8 +2,8 @@ package dev.tasuki.workflows.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.lock.LockRequest;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.workflows.run.InProcessTemporal;
 import dev.tasuki.workflows.run.Looks;
 import dev.tasuki.workflows.run.TaskQueues;

@@ -3,7 +3,6 @@ package dev.tasuki.workflows.pause;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signature.SigningKeys;
@@ -12,6 +11,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.workflows.run.InProcessTemporal;
 import dev.tasuki.workflows.run.TestStubs;
 import io.temporal.client.UpdateOptions;

@@ -2,12 +2,12 @@ package dev.tasuki.workflows.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.protocol.activity.TargetRequest;
-import dev.tasuki.protocol.attempt.ActionCall;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;

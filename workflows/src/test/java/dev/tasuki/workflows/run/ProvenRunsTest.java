@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.tasuki.protocol.attempt.ActionAnswer;
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.signature.HistoryKeys;

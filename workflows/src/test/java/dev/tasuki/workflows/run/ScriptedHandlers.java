@@ -1,6 +1,8 @@
 package dev.tasuki.workflows.run;
 
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.protocol.activity.ActionAnswer;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Announced;
@@ -12,14 +14,12 @@ import dev.tasuki.protocol.activity.EvidenceRequest;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.FailureDetails;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.protocol.activity.NextAnswer;
 import dev.tasuki.protocol.activity.NextRead;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateRequest;
-import dev.tasuki.protocol.attempt.ActionAnswer;
-import dev.tasuki.protocol.attempt.ActionCall;
-import dev.tasuki.protocol.attempt.Look;
 import dev.tasuki.protocol.lock.LockAnswer;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.protocol.pause.SwitchWait;

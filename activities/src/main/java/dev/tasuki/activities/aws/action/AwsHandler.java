@@ -3,8 +3,8 @@ package dev.tasuki.activities.aws.action;
 import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.activities.handler.PreparingHandler;
-import dev.tasuki.protocol.attempt.ActionAnswer;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ActionAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.values.json.Json;
 
 /**

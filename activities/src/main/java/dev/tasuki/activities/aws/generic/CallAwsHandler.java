@@ -17,7 +17,7 @@ import dev.tasuki.catalogue.aws.CallAws;
 import dev.tasuki.catalogue.aws.CallAws.Input;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.catalogue.aws.operation.ReviewedRow;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.altered.AlterationLog;

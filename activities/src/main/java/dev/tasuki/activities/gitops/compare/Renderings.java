@@ -7,7 +7,7 @@ import dev.tasuki.activities.gitops.render.program.RenderPrograms;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.control.ControllerSearch;
 import dev.tasuki.activities.outbound.Systems;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 /** What all renderings of a worker share: its clients, its repositories and its caches. */

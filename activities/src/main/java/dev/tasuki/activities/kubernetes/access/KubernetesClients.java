@@ -2,7 +2,7 @@ package dev.tasuki.activities.kubernetes.access;
 
 import dev.tasuki.configuration.targets.ArgoCdSettings;
 import dev.tasuki.configuration.targets.Guarded;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.runs.start.Mode;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;

@@ -4,7 +4,7 @@ import dev.tasuki.activities.kubernetes.access.KubernetesFailures;
 import dev.tasuki.activities.kubernetes.read.LogReads;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
 import dev.tasuki.catalogue.kubernetes.Written;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.kubernetes.container;
 
 import dev.tasuki.activities.kubernetes.view.Metadata;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.values.json.Json;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;

@@ -10,7 +10,7 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.kubernetes.ApplyObject;
 import dev.tasuki.catalogue.kubernetes.ApplyObject.Input;
 import dev.tasuki.catalogue.kubernetes.ApplyObject.Output;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortList;

@@ -4,7 +4,7 @@ import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.control.Control;
 import dev.tasuki.activities.kubernetes.control.ControllerSearch;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.runs.start.Mode;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;

@@ -4,7 +4,7 @@ import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.handler.PreparingHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.control.HelmRecord;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.List;

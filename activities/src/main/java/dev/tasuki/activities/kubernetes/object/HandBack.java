@@ -5,7 +5,7 @@ import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.handler.Proven;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.view.Tree;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -14,7 +14,7 @@ import dev.tasuki.catalogue.kubernetes.ListObjects.Output;
 import dev.tasuki.catalogue.kubernetes.ReviewedKinds;
 import dev.tasuki.catalogue.kubernetes.object.CustomObject;
 import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;

@@ -4,7 +4,7 @@ import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.ReviewedKind;
 import dev.tasuki.configuration.targets.Guarded;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.kubernetes.object;
 
 import dev.tasuki.activities.kubernetes.view.Tree;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.tasuki.activities.kubernetes.object;
 
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.RunReference;
 
 /** How a run marks what it has changed, so that it alone takes it back. */
 public final class RunMark {

@@ -10,7 +10,7 @@ import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.ReviewedKinds;
 import dev.tasuki.catalogue.kubernetes.WaitFor.Input;
 import dev.tasuki.catalogue.kubernetes.WaitFor.Output;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;

@@ -11,7 +11,7 @@ import dev.tasuki.catalogue.kubernetes.usage.FindImageUsers.Output;
 import dev.tasuki.catalogue.kubernetes.usage.FindImageUsers.Use;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

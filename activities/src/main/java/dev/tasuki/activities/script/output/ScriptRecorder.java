@@ -10,7 +10,7 @@ import dev.tasuki.activities.script.secret.RunSecrets;
 import dev.tasuki.activities.script.secret.SecretMask;
 import dev.tasuki.activities.script.secret.StepSecrets;
 import dev.tasuki.catalogue.script.DeclaredOutput;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.protocol.journal.RunEntries;

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.script.run;
 
 import dev.tasuki.activities.script.Reservation;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.Execution;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.script.run;
 
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.Execution;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.values.json.Json;
 import java.util.UUID;
 

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.configuration.runner.RunnerSecret;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.payload.PayloadStoreException;
 import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.signature.HistoryKeys;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;

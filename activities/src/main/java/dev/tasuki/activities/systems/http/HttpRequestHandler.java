@@ -17,7 +17,7 @@ import dev.tasuki.catalogue.http.HttpRequest.Output;
 import dev.tasuki.catalogue.http.PathPattern;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.systems.SystemKind;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.outbound.RawAnswer;
 import dev.tasuki.activities.outbound.StepMarks;
 import dev.tasuki.catalogue.http.HttpRequest.Input;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.tasuki.activities.systems.mail;
 
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.catalogue.systems.SendMail;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;

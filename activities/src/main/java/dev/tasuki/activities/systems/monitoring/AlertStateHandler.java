@@ -5,7 +5,7 @@ import dev.tasuki.activities.handler.ReadingHandler;
 import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.catalogue.alert.AlertState.Input;
 import dev.tasuki.catalogue.alert.AlertState.Output;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.runs.signed.AlertOrigin;
 import java.time.Instant;
 import java.util.List;

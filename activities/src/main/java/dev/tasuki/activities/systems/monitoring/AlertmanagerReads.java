@@ -1,7 +1,7 @@
 package dev.tasuki.activities.systems.monitoring;
 
 import dev.tasuki.activities.outbound.SystemAnswer;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.runbook.trigger.AlertSeverity;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.values.json.Json;

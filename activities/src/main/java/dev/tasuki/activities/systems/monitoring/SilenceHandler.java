@@ -8,7 +8,7 @@ import dev.tasuki.activities.outbound.StepMarks;
 import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.catalogue.alert.Silence.Input;
 import dev.tasuki.catalogue.alert.Silence.Output;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;

@@ -11,7 +11,7 @@ import dev.tasuki.activities.systems.pager.PagerDutyEvents.Event;
 import dev.tasuki.catalogue.systems.PagerEvent.Input;
 import dev.tasuki.catalogue.systems.PagerEvent.Output;
 import dev.tasuki.configuration.systems.SystemKind;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;

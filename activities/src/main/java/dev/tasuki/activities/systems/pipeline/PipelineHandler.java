@@ -15,7 +15,7 @@ import dev.tasuki.catalogue.pipeline.RunPipeline;
 import dev.tasuki.catalogue.pipeline.RunPipeline.Input;
 import dev.tasuki.catalogue.pipeline.RunPipeline.Output;
 import dev.tasuki.configuration.systems.SystemKind;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;

@@ -8,7 +8,7 @@ import dev.tasuki.activities.outbound.StepMarks;
 import dev.tasuki.activities.outbound.SystemRequest;
 import dev.tasuki.catalogue.systems.CreateTicket.Input;
 import dev.tasuki.catalogue.systems.CreateTicket.Output;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import dev.tasuki.activities.outbound.SystemRequest;
 import dev.tasuki.activities.systems.github.GithubRepository;
 import dev.tasuki.catalogue.systems.CreateTicket;
 import dev.tasuki.catalogue.systems.UpdateTicket;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;

@@ -19,7 +19,7 @@ import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
 import dev.tasuki.configuration.targets.ClusterSettings;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.values.error.RunbookError;
 import io.temporal.failure.ApplicationFailure;
 import java.io.IOException;

@@ -17,7 +17,7 @@ import dev.tasuki.catalogue.kubernetes.node.DrainNode.Evicted;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode.Input;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode.Output;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode.Skipped;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import io.fabric8.kubernetes.client.KubernetesClientException;

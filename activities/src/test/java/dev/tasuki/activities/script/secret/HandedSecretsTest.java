@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.activities.dispatch.Calls;
 import dev.tasuki.activities.dispatch.RecordingAttempt;
 import dev.tasuki.activities.handler.Attempt;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.signature.HistoryKeys;

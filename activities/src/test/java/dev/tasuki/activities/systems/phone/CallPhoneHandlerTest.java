@@ -10,7 +10,7 @@ import dev.tasuki.activities.dispatch.RecordingAttempt;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.recipient.Addressees;
 import dev.tasuki.catalogue.systems.CallPhone;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.values.error.RunbookError;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,6 @@ package dev.tasuki.protocol.activity;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateRequest;
 import dev.tasuki.protocol.approval.ReviewAsked;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.breaker.BreakerNotice;
 import dev.tasuki.protocol.breaker.BreakerTold;
 import dev.tasuki.protocol.incident.IncidentCard;
@@ -20,6 +19,7 @@ import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.protocol.notice.SentPages;
 import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.protocol.pause.SwitchWaits;
+import dev.tasuki.runs.start.RunReference;
 
 /** The names of the engine's own activities. {@link ActionPhase} names those of actions. */
 public final class ActivityNames {

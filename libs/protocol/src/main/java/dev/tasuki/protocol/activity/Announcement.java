@@ -1,7 +1,7 @@
 package dev.tasuki.protocol.activity;
 
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.view.RunView;
 import java.time.Instant;
 import java.util.Collections;

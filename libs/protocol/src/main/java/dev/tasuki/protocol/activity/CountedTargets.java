@@ -1,6 +1,6 @@
 package dev.tasuki.protocol.activity;
 
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.RunReference;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;

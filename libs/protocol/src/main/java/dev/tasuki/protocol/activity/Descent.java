@@ -1,8 +1,8 @@
 package dev.tasuki.protocol.activity;
 
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.start.RunReference;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

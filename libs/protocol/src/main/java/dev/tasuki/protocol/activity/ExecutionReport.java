@@ -2,7 +2,6 @@ package dev.tasuki.protocol.activity;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Optional;

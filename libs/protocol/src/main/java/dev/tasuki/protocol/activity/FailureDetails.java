@@ -1,7 +1,6 @@
 package dev.tasuki.protocol.activity;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.LeavesOutEmpty;

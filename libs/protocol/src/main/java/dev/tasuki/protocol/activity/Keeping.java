@@ -1,7 +1,6 @@
 package dev.tasuki.protocol.activity;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.expression.AlterationTracer;
 import dev.tasuki.runbook.expression.Bindings;

@@ -1,6 +1,6 @@
 package dev.tasuki.protocol.activity;
 
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.values.json.LeavesOutEmpty;
 import java.time.Instant;
 import java.util.List;

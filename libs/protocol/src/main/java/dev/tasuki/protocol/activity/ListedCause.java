@@ -2,7 +2,6 @@ package dev.tasuki.protocol.activity;
 
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
-import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.type.ValueType;
 import java.util.List;

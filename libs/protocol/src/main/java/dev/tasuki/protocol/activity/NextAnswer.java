@@ -1,6 +1,5 @@
 package dev.tasuki.protocol.activity;
 
-import dev.tasuki.protocol.attempt.ActionAnswer;
 import java.util.Optional;
 
 /**

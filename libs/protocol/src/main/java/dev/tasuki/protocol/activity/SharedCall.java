@@ -1,6 +1,5 @@
 package dev.tasuki.protocol.activity;
 
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.values.json.LeavesOutEmpty;
 import java.util.Collections;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.tasuki.protocol.journal;
 
+import dev.tasuki.protocol.activity.ActionAnswer;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.FailureDetails;
-import dev.tasuki.protocol.attempt.ActionAnswer;
-import dev.tasuki.protocol.attempt.ActionCall;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;

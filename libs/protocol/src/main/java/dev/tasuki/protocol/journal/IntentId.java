@@ -2,11 +2,11 @@ package dev.tasuki.protocol.journal;
 
 import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.catalogue.script.RunScript;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.protocol.attempt.ActionCall;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.binding.Binding;
 import dev.tasuki.runs.binding.BoundPart;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package dev.tasuki.protocol.journal;
 
-import dev.tasuki.protocol.attempt.ActionCall;
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.runs.file.RunFile;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.loop.RepeatedCode;
 import dev.tasuki.runs.view.parts.HeldStep;

@@ -1,7 +1,7 @@
 package dev.tasuki.protocol.lock;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.RunReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

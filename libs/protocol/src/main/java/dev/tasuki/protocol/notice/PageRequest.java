@@ -1,6 +1,6 @@
 package dev.tasuki.protocol.notice;
 
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.message.WithEnglish;
 import java.util.List;

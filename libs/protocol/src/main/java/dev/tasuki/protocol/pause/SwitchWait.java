@@ -1,6 +1,6 @@
 package dev.tasuki.protocol.pause;
 
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.RunReference;
 
 /**
  * A run's request to be signalled when a pause or freeze may have been lifted.

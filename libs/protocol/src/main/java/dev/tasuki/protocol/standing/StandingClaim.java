@@ -1,10 +1,10 @@
 package dev.tasuki.protocol.standing;
 
 import dev.tasuki.protocol.approval.GateRequest;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.standing.BoundedChange;
 import dev.tasuki.runs.standing.StandingProof;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;

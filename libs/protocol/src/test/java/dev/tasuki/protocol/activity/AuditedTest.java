@@ -2,7 +2,6 @@ package dev.tasuki.protocol.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.List;

@@ -3,7 +3,6 @@ package dev.tasuki.protocol.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
-import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Map;

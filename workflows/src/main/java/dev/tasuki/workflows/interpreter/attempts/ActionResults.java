@@ -1,9 +1,9 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.protocol.activity.EvidenceReference;
 import dev.tasuki.protocol.activity.EvidenceRequest;
 import dev.tasuki.protocol.activity.Keeping;
-import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Until;
 import dev.tasuki.runbook.expression.Expressions;

@@ -1,6 +1,6 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;

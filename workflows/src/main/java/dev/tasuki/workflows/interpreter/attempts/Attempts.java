@@ -1,11 +1,11 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.protocol.activity.EvidenceReference;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
-import dev.tasuki.protocol.attempt.ActionAnswer;
-import dev.tasuki.protocol.attempt.Look;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.Look;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.CallBindings;

@@ -1,10 +1,10 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.LeftOpen;
 import dev.tasuki.protocol.activity.LiveLine;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;

@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.Execution;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Outbox;
 import dev.tasuki.workflows.interpreter.context.Run;

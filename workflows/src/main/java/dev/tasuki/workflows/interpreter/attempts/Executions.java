@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.interpreter.attempts;
 
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
-import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;

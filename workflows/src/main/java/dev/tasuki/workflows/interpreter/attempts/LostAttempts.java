@@ -2,9 +2,9 @@ package dev.tasuki.workflows.interpreter.attempts;
 
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.probe.ProbeFailure;
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.protocol.activity.ActionPhase;
-import dev.tasuki.protocol.attempt.ActionAnswer;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.runbook.definition.Probe;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.pinned.ActionFacts;

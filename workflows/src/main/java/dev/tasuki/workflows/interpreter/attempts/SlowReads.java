@@ -3,7 +3,7 @@ package dev.tasuki.workflows.interpreter.attempts;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Comparators;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
-import dev.tasuki.protocol.attempt.ActionAnswer;
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;

@@ -1,11 +1,11 @@
 package dev.tasuki.workflows.interpreter.context;
 
 import dev.tasuki.catalogue.Repeat;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.SentAttempts;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.protocol.approval.GateProof;
-import dev.tasuki.protocol.attempt.ActionCall;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.values.error.RunbookException;

@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.interpreter.context;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.protocol.activity.ListedCause;
-import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.Outline;

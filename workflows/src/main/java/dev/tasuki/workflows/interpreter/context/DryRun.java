@@ -1,7 +1,7 @@
 package dev.tasuki.workflows.interpreter.context;
 
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.StepReads;

@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.interpreter.context;
 
 import dev.tasuki.catalogue.FailureFields;
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.protocol.activity.Keeping;
-import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.runbook.outline.FieldUse;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.values.message.ShortList;

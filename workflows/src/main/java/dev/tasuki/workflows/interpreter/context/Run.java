@@ -2,7 +2,6 @@ package dev.tasuki.workflows.interpreter.context;
 
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -12,6 +11,7 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StartCommandLine;

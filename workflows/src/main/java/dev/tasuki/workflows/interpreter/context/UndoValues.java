@@ -1,7 +1,7 @@
 package dev.tasuki.workflows.interpreter.context;
 
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.protocol.activity.Keeping;
-import dev.tasuki.protocol.attempt.ActionAnswer;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Reference;
 import dev.tasuki.runbook.input.FilledAnswer;

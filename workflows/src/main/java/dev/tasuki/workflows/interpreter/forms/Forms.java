@@ -1,6 +1,6 @@
 package dev.tasuki.workflows.interpreter.forms;
 
-import dev.tasuki.protocol.attempt.ActionAnswer;
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.protocol.policy.Quorum;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.Step;

@@ -1,7 +1,7 @@
 package dev.tasuki.workflows.interpreter.forms;
 
 import dev.tasuki.catalogue.systems.DoTask;
-import dev.tasuki.protocol.attempt.ActionAnswer;
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;

@@ -2,8 +2,8 @@ package dev.tasuki.workflows.interpreter.gates;
 
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.protocol.approval.GatePolicy;
-import dev.tasuki.protocol.attempt.Look;
 import dev.tasuki.protocol.standing.StandingClaim;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.standing.StandingProof;

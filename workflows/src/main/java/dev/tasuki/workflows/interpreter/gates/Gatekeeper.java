@@ -1,7 +1,7 @@
 package dev.tasuki.workflows.interpreter.gates;
 
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.protocol.approval.GatePolicy;
-import dev.tasuki.protocol.attempt.Look;
 import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.protocol.standing.StandingClaim;
 import dev.tasuki.runs.binding.Rebinding;

@@ -1,15 +1,15 @@
 package dev.tasuki.workflows.interpreter.protocol;
 
+import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.protocol.activity.CancelledRun;
 import dev.tasuki.protocol.activity.Canceller;
 import dev.tasuki.protocol.activity.EvidenceReference;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
+import dev.tasuki.protocol.activity.Look;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.ReviewAsked;
-import dev.tasuki.protocol.attempt.ActionAnswer;
-import dev.tasuki.protocol.attempt.Look;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
 import dev.tasuki.protocol.lock.LockAnswer;
 import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.protocol.pause.SwitchWaits;

@@ -1,11 +1,11 @@
 package dev.tasuki.workflows.interpreter.protocol;
 
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.SwitchRecord;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Text;

@@ -1,8 +1,8 @@
 package dev.tasuki.workflows.interpreter.state;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.LeftOpen;
-import dev.tasuki.protocol.attempt.ActionCall;
 
 /**
  * What an attempt has left open, until a worker confirms that it is closed.

@@ -1,7 +1,7 @@
 package dev.tasuki.workflows.namespace.replay;
 
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.protocol.attempt.RunReference;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.loop.ItemSelection;
 import dev.tasuki.workflows.interpreter.Interpreter;

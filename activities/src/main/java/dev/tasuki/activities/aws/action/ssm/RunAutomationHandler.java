@@ -12,7 +12,7 @@ import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.aws.RunAutomation;
 import dev.tasuki.catalogue.aws.RunAutomation.Input;
 import dev.tasuki.catalogue.aws.RunAutomation.Output;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortText;

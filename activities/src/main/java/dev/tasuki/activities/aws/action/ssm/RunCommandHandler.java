@@ -12,7 +12,7 @@ import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.aws.RunCommand;
 import dev.tasuki.catalogue.aws.RunCommand.Input;
 import dev.tasuki.catalogue.aws.RunCommand.Output;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.ShortText;

@@ -9,7 +9,7 @@ import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.catalogue.aws.SupportCase;
 import dev.tasuki.catalogue.aws.SupportCase.Input;
 import dev.tasuki.catalogue.aws.SupportCase.Output;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.tests.git;
 
 import dev.tasuki.activities.dispatch.HandlerList;
-import dev.tasuki.protocol.attempt.ActionCall;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.sandbox.git.BranchRule;
 import java.io.IOException;
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.argocd.OperationEnd;
 import dev.tasuki.catalogue.argocd.RollBackApplication;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.values.error.RunbookError;
 import java.time.Duration;
 import java.util.Map;

@@ -9,7 +9,7 @@ import dev.tasuki.catalogue.argocd.OperationEnd;
 import dev.tasuki.catalogue.argocd.RollBackApplication;
 import dev.tasuki.catalogue.argocd.SyncApplication;
 import dev.tasuki.catalogue.argocd.TerminateOperation;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.values.error.RunbookError;
 import java.time.Duration;
 import java.util.List;

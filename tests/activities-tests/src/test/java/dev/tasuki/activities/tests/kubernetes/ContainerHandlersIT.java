@@ -10,7 +10,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.kubernetes.DebugPod;
 import dev.tasuki.catalogue.kubernetes.Exec;
 import dev.tasuki.configuration.targets.PodWork.Command;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.runs.payload.PayloadMemory;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.values.error.RunbookError;

@@ -5,7 +5,7 @@ import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.kubernetes.DecideCsr;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.values.error.RunbookError;
 import java.io.IOException;
 import java.io.InputStream;

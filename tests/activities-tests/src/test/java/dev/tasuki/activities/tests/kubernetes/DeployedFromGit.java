@@ -18,7 +18,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.secret.Secrets;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.sandbox.git.FakeGitServer;
 import dev.tasuki.sandbox.git.HostedProject;
 import dev.tasuki.testing.RenderTools;

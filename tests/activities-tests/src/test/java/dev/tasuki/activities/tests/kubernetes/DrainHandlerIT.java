@@ -9,7 +9,7 @@ import dev.tasuki.catalogue.kubernetes.node.DrainNode;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode.Blocked;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode.Evicted;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode.Skipped;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.values.error.RunbookException;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;

@@ -12,7 +12,7 @@ import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.Guarded;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.sandbox.controlplane.ApiAccess;
 import dev.tasuki.sandbox.controlplane.Logins;

@@ -8,7 +8,7 @@ import dev.tasuki.catalogue.kubernetes.PatchObject;
 import dev.tasuki.catalogue.kubernetes.SetField;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;
 import dev.tasuki.processes.ProgramOutput;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.testing.RenderTools;

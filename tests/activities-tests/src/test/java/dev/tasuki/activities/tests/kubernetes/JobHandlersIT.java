@@ -9,7 +9,7 @@ import dev.tasuki.activities.kubernetes.container.RunJobHandler;
 import dev.tasuki.catalogue.kubernetes.NetCheck;
 import dev.tasuki.catalogue.kubernetes.RunJob;
 import dev.tasuki.protocol.activity.LeftOpen;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.runs.payload.PayloadMemory;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.sandbox.recorded.RecordedStatus;

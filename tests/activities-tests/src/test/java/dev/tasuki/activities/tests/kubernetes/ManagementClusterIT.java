@@ -28,7 +28,7 @@ import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.sandbox.controlplane.ApiAccess;
 import dev.tasuki.sandbox.controlplane.ControlPlane;
 import dev.tasuki.sandbox.controlplane.Logins;

@@ -11,7 +11,7 @@ import dev.tasuki.catalogue.kubernetes.PrunePods;
 import dev.tasuki.catalogue.kubernetes.workload.CopyJob;
 import dev.tasuki.catalogue.kubernetes.workload.SetResources;
 import dev.tasuki.catalogue.kubernetes.workload.StartCronJob;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.sandbox.recorded.RecordedStatus;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;

@@ -11,7 +11,7 @@ import dev.tasuki.catalogue.kubernetes.QuarantinePods;
 import dev.tasuki.catalogue.kubernetes.traffic.TestConnection;
 import dev.tasuki.catalogue.kubernetes.usage.FindImageUsers;
 import dev.tasuki.configuration.targets.PodWork;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.OnlyInLongSuite;
 import dev.tasuki.values.error.RunbookError;

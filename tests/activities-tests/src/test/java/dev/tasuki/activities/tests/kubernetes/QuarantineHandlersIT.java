@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.catalogue.kubernetes.QuarantinePods;
 import dev.tasuki.catalogue.kubernetes.ReleasePods;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -13,7 +13,7 @@ import dev.tasuki.catalogue.kubernetes.workload.Rollout;
 import dev.tasuki.catalogue.kubernetes.workload.Scale;
 import dev.tasuki.catalogue.kubernetes.workload.SetResources;
 import dev.tasuki.catalogue.kubernetes.workload.WorkloadHealth;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.values.error.RunbookError;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.activities.handler.ActionHandler.Outcome;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;
 import dev.tasuki.catalogue.kubernetes.workload.RolloutStatus;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.values.error.RunbookException;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;

@@ -18,7 +18,7 @@ import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.runner.RunnerSecret;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.targets.Guarded;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import io.fabric8.kubernetes.api.model.Secret;

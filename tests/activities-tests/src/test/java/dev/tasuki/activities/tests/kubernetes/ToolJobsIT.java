@@ -7,7 +7,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.helm.HelmHistory;
 import dev.tasuki.catalogue.helm.HelmRollback;
 import dev.tasuki.catalogue.mesh.CheckMesh;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.time.Duration;
 import java.util.List;

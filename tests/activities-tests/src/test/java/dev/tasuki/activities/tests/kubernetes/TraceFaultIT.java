@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.catalogue.argocd.ReadPauseStatus;
 import dev.tasuki.catalogue.gitops.MergeFix;
 import dev.tasuki.catalogue.gitops.TraceFault;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.sandbox.git.HostedProject;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;

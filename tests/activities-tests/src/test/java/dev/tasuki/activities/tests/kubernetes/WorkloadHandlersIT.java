@@ -11,7 +11,7 @@ import dev.tasuki.catalogue.kubernetes.node.DrainPlan;
 import dev.tasuki.catalogue.kubernetes.node.TaintNode;
 import dev.tasuki.catalogue.kubernetes.node.UntaintNode;
 import dev.tasuki.catalogue.kubernetes.workload.Scale;
-import dev.tasuki.protocol.attempt.Look;
+import dev.tasuki.protocol.activity.Look;
 import io.fabric8.kubernetes.api.model.Taint;
 import java.util.List;
 import java.util.Map;

@@ -15,7 +15,7 @@ import dev.tasuki.configuration.policy.Contact;
 import dev.tasuki.configuration.policy.Group;
 import dev.tasuki.configuration.policy.Member;
 import dev.tasuki.configuration.policy.People;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.slack.ChannelMessage;

@@ -12,7 +12,7 @@ import dev.tasuki.catalogue.alert.Unsilence;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.processes.ChildProcess;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.sandbox.process.MonitoringServers;
 import dev.tasuki.sandbox.tools.NeededTool;

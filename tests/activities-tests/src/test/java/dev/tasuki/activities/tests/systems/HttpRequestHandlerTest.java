@@ -9,7 +9,7 @@ import dev.tasuki.activities.shipped.SystemCheckup;
 import dev.tasuki.activities.systems.http.HttpRequestHandler;
 import dev.tasuki.catalogue.http.HttpRequest.Input;
 import dev.tasuki.catalogue.http.HttpRequest.Output;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.runbook.input.Inputs;
 import dev.tasuki.sandbox.fake.Content;
 import dev.tasuki.sandbox.fake.LoopbackHttp;

@@ -2,11 +2,11 @@ package dev.tasuki.activities.tests.systems;
 
 import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.handler.Proven;
+import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.protocol.attempt.ActionCall;
-import dev.tasuki.protocol.attempt.RunReference;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.start.Target;
 import java.time.Duration;
 import java.time.Instant;

@@ -19,7 +19,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.sandbox.fake.Content;
 import dev.tasuki.sandbox.fake.Effect;
 import dev.tasuki.sandbox.fake.LoopbackHttp;

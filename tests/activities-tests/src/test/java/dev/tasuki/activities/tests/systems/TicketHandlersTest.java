@@ -8,7 +8,7 @@ import dev.tasuki.catalogue.systems.CreateTicket;
 import dev.tasuki.catalogue.systems.FindTickets;
 import dev.tasuki.catalogue.systems.GetTicket;
 import dev.tasuki.catalogue.systems.UpdateTicket;
-import dev.tasuki.protocol.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.sandbox.fake.Moment;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;

@@ -1,7 +1,5 @@
-package dev.tasuki.protocol.attempt;
+package dev.tasuki.protocol.activity;
 
-import dev.tasuki.protocol.activity.Keeping;
-import dev.tasuki.protocol.activity.NextAnswer;
 import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.json.LeavesOutEmpty;

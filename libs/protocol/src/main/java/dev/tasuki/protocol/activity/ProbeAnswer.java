@@ -1,4 +1,4 @@
-package dev.tasuki.protocol.attempt;
+package dev.tasuki.protocol.activity;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;

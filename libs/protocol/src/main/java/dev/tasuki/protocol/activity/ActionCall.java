@@ -1,17 +1,12 @@
-package dev.tasuki.protocol.attempt;
+package dev.tasuki.protocol.activity;
 
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.protocol.activity.Execution;
-import dev.tasuki.protocol.activity.FailureDetails;
-import dev.tasuki.protocol.activity.Keeping;
-import dev.tasuki.protocol.activity.Lineage;
-import dev.tasuki.protocol.activity.NextRead;
-import dev.tasuki.protocol.activity.SentAttempts;
 import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.runs.binding.Binding;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.json.LeavesOutEmpty;

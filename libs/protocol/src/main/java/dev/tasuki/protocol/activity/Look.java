@@ -1,4 +1,4 @@
-package dev.tasuki.protocol.attempt;
+package dev.tasuki.protocol.activity;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.catalogue.Fidelity;

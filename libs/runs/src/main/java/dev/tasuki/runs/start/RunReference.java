@@ -1,4 +1,4 @@
-package dev.tasuki.protocol.attempt;
+package dev.tasuki.runs.start;
 
 /**
  * Which run a call belongs to.
