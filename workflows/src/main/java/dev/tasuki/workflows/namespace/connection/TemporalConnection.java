@@ -19,6 +19,8 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,16 @@ import org.jspecify.annotations.Nullable;
  * connects anew every minute, which is when a replaced certificate takes effect.
  */
 public final class TemporalConnection {
+  /**
+   * gRPC would print notes on its set-up to the terminal. A logger keeps its level only while it is
+   * held.
+   */
+  private static final Logger GRPC_LOG = Logger.getLogger("io.grpc");
+
+  static {
+    GRPC_LOG.setLevel(Level.WARNING);
+  }
+
   private TemporalConnection() {}
 
   /** With the SDK's own time limits; the caller shuts it down. */

@@ -12,6 +12,7 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -70,7 +71,7 @@ public final class KubernetesYaml {
             .setByteArray(bytes)
             .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16BE, ByteOrderMark.UTF_16LE)
             .get()) {
-      String charset = in.hasBOM() ? in.getBOMCharsetName() : UTF_8.name();
+      Charset charset = in.hasBOM() ? Charset.forName(in.getBOMCharsetName()) : UTF_8;
       return new String(in.readAllBytes(), charset);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
