@@ -8,6 +8,7 @@ import dev.tasuki.activities.trust.Trust;
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.declared.DeclaredAction;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateRequest;
@@ -123,7 +124,7 @@ final class PluginRun implements AutoCloseable {
     worker.registerActivitiesImplementations(
         (DynamicActivity)
             arguments -> {
-              letThePolicyAnswerFirst();
+              awaitTurnOfPreview();
               return dispatch().execute(arguments);
             });
     temporal.start();
@@ -140,17 +141,28 @@ final class PluginRun implements AutoCloseable {
   }
 
   /**
-   * A failed preview cancels the question about the gate's policy. If that is answered meanwhile,
-   * the test server refuses the cancellation for ever, while a real server takes it.
+   * A failed preview cancels the other calls of its gate. If one of them is answered meanwhile, the
+   * test server refuses the cancellation for ever, while a real server takes it. So previews come
+   * last, and one at a time.
    */
-  private void letThePolicyAnswerFirst() {
+  private void awaitTurnOfPreview() {
     ActivityInfo own = Activity.getExecutionContext().getInfo();
+    if (!isPreview(own.getActivityType())) {
+      return;
+    }
     WorkflowStub caller = temporal.getWorkflowClient().newUntypedWorkflowStub(own.getWorkflowId());
-    while (!own.getActivityType().equals(ActivityNames.GATE_POLICY)
-        && caller.describe().getRawDescription().getPendingActivitiesList().stream()
-            .anyMatch(it -> it.getActivityType().getName().equals(ActivityNames.GATE_POLICY))) {
+    while (caller.describe().getRawDescription().getPendingActivitiesList().stream()
+        .anyMatch(it ->
+            !isPreview(it.getActivityType().getName())
+                || it.getActivityId().compareTo(own.getActivityId()) < 0)) {
       Thread.onSpinWait();
     }
+    // A query is answered only when the run has dealt with the earlier answers.
+    var _ = caller.query(RunOperations.VIEW, RunView.class);
+  }
+
+  private static boolean isPreview(String activity) {
+    return Set.of(ActionPhase.LOOK, ActionPhase.IDENTIFY).contains(ActionPhase.of(activity));
   }
 
   private ActionActivity dispatch() {
