@@ -197,4 +197,15 @@ final class CoverTest {
     assertThat(world.lastCall("cordon/look").target().name()).isEqualTo("staging");
     world.approve(World.HANAKO).hasRan("a").ended(RunState.DONE);
   }
+
+  @Test
+  void aGateWhoseLaterTargetCannotBeEvaluatedIsHeldAndAsksNobody() {
+    Step here = group("here", on("prod-b"), action("a", "cordon"));
+    Step nowhere = group("nowhere", on("${string(int('x'))}"), action("b", "drain"));
+
+    World world = World.of(SampleRunbooks.gatedGroup("act", here, nowhere)).go().hasRan();
+
+    assertThat(world.view().open().held()).hasSize(1);
+    assertThat(world.view().open().approvals()).isEmpty();
+  }
 }

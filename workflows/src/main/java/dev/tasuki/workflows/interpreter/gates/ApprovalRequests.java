@@ -124,6 +124,9 @@ final class ApprovalRequests {
         }
       }
     } catch (RunbookException e) {
+      if (run.memory.follows(RuleChange.HELD_GATE_DROPS_ITS_LOOKUPS)) {
+        dropCallsAndTimer(node);
+      }
       gate.close();
       hold(node, e.error(), e.text());
       return;

@@ -178,7 +178,9 @@ public enum RuleChange {
   /** Before, a run kept every result and ended with any outputs, whatever they weighed. */
   SIZE_IS_LIMITED(11),
   /** Before, nulls were dropped, and large numbers were rounded or wrapped. */
-  VALUES_STAY_EXACT(11);
+  VALUES_STAY_EXACT(11),
+  /** Before, a gate with a target that could not be evaluated went on with its other lookups. */
+  HELD_GATE_DROPS_ITS_LOOKUPS(11);
 
   /** The change id under which a history records the rules of its run. */
   public static final String MARKER = "tasuki-semantics";
