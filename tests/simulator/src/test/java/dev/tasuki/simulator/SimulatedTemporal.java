@@ -82,10 +82,13 @@ final class SimulatedTemporal implements Engine {
 
   private void start(RunInput input, Optional<ExecutionStart.Parent> parent) {
     String id = newRunId();
-    add(input, new Lineages.RunIds(id, id, id), parent, new Doubts()).begin();
+    add(input, new Lineages.RunIds(id, id, id), parent, new Doubts(), scene.now()).begin();
   }
 
-  /** Adds the next execution of a chain. One that is reset keeps the original run id. */
+  /**
+   * Adds the next execution of a chain. One that is reset keeps the first event, with its run id
+   * and its time.
+   */
   SimulatedExecution succeed(
       SimulatedExecution before, RunInput input, Optional<String> original, Doubts doubts) {
     String id = newRunId();
@@ -93,7 +96,8 @@ final class SimulatedTemporal implements Engine {
         input,
         new Lineages.RunIds(before.ids.first(), original.orElse(id), id),
         before.start.parent(),
-        doubts);
+        doubts,
+        original.isPresent() ? before.start.at() : scene.now());
   }
 
   private String newRunId() {
@@ -102,7 +106,11 @@ final class SimulatedTemporal implements Engine {
   }
 
   private SimulatedExecution add(
-      RunInput input, Lineages.RunIds ids, Optional<ExecutionStart.Parent> parent, Doubts doubts) {
+      RunInput input,
+      Lineages.RunIds ids,
+      Optional<ExecutionStart.Parent> parent,
+      Doubts doubts,
+      Instant began) {
     StartRecord signed = input.start().body();
     ExecutionStart start =
         new ExecutionStart(
@@ -111,7 +119,7 @@ final class SimulatedTemporal implements Engine {
             input.runbook().definition().id(),
             TaskQueues.DEFAULT,
             ids.first(),
-            scene.now(),
+            began,
             Optional.of(
                 new ExecutionStart.Input(
                     input.start(),
