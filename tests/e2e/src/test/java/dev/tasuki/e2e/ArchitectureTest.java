@@ -3,7 +3,7 @@ package dev.tasuki.e2e;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_USE_JAVA_UTIL_LOGGING;
+import static com.tngtech.archunit.library.GeneralCodingRules.USE_JAVA_UTIL_LOGGING;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -365,7 +365,12 @@ final class ArchitectureTest {
         .orShould()
         .accessField(System.class, "err")
         .check(MAIN);
-    NO_CLASSES_SHOULD_USE_JAVA_UTIL_LOGGING.check(MAIN);
+    // That class writes nothing. It sets the level of gRPC, which logs through the JDK.
+    noClasses()
+        .that()
+        .doNotHaveSimpleName("TemporalConnection")
+        .should(USE_JAVA_UTIL_LOGGING)
+        .check(MAIN);
   }
 
   @Test
