@@ -99,7 +99,7 @@ record SimulatedRerun(SimulatedTemporal temporal, String first, Rerun failed) {
     List<Object> items = new ArrayList<>();
     for (Matcher index = INDEX.matcher(step.path()); index.find(); ) {
       String loop = step.path().substring(0, index.start());
-      StepMemory memory = temporal.latest(step.run()).interpreter().memory().steps.get(loop);
+      StepMemory memory = temporal.latest(step.run()).interpreter().memory().steps().get(loop);
       if (memory != null && memory.loop.items().isPresent()) {
         loops.add(loop);
         items.add(memory.loop.items().get().get(Integer.parseInt(index.group(1))));

@@ -177,7 +177,7 @@ final class SimulatedTemporal implements Engine {
 
   /** A try that is held at a guard or a lock has made no call, but can be marked as done. */
   void markedAsDone(StepId step, HeldStep held) {
-    StepMemory memory = latest(step.run()).interpreter().memory().steps.get(step.path());
+    StepMemory memory = latest(step.run()).interpreter().memory().steps().get(step.path());
     tries.add(step, held.input(), Objects.requireNonNull(memory).calls.group());
   }
 

@@ -15,7 +15,7 @@ record SizeChecks(Scene scene, String run, RunMemory memory) {
     }
     orders.forEach(this::checkOutputs);
     Invariant.LIMITS_HOLD.require(
-        memory.steps.entrySet().stream().mapToInt(this::logOfRead).sum()
+        memory.steps().entrySet().stream().mapToInt(this::logOfRead).sum()
             <= SimulatedExecution.LIMITS.state(),
         "a run keeps more of its reads than it may",
         run);

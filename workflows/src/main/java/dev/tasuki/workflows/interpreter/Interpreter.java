@@ -174,7 +174,7 @@ public final class Interpreter {
    * attempt ends, so this marks every change in flight as possibly made.
    */
   public RunView viewWhenStopped(ItemSelection selection) {
-    for (StepMemory step : run.memory.steps.values()) {
+    for (StepMemory step : run.memory.steps().values()) {
       if (step.phase() instanceof StepPhase.Acting || step.phase() instanceof StepPhase.Probing) {
         step.tries.act();
       }
@@ -224,7 +224,7 @@ public final class Interpreter {
   }
 
   public boolean runs(String path) {
-    StepMemory step = run.memory.steps.get(path);
+    StepMemory step = run.memory.steps().get(path);
     return step != null && step.state() == StepState.RUNNING;
   }
 

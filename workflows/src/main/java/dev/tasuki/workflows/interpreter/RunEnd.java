@@ -110,7 +110,7 @@ final class RunEnd {
 
   private void finish(RunMemory.Ending ending) {
     run.leaveInside(run.tree.root());
-    for (StepMemory step : run.memory.steps.values()) {
+    for (StepMemory step : run.memory.steps().values()) {
       step.inside.lateTimer().ifPresent(run::dropTimer);
       step.dropHold();
     }
@@ -153,7 +153,7 @@ final class RunEnd {
   /** Appends the advice of each change that was not undone. */
   private Text withAdvice(Text result) {
     List<Text> advice =
-        run.memory.stack.stream()
+        run.memory.stack().stream()
             .filter(entry -> entry.kind == RunMemory.Undoable.Kind.UNDO)
             .filter(entry -> entry.state != UndoState.UNDONE)
             .flatMap(entry -> run.step(run.tree.node(entry.path)).result.advice().stream())

@@ -101,7 +101,7 @@ final class RunTextsTest {
             "{\"notes\":[\"Denied.\"],\"steps\":{\"a\":{\"detail\":\"guards are read\"}}}",
             RunMemory.class);
     assertThat(memory.notes().getFirst().in(JAPANESE)).isEqualTo("Denied.");
-    assertThat(List.copyOf(memory.steps.values()).getFirst().detail().in(JAPANESE))
+    assertThat(List.copyOf(memory.steps().values()).getFirst().detail().in(JAPANESE))
         .isEqualTo("guards are read");
   }
 

@@ -66,12 +66,13 @@ final class CleanUpCalls {
     ActionCall call = run.calls.of(node, run.step(node));
     call.hint()
         .flatMap(LeftOpen::in)
-        .ifPresentOrElse(open -> remember(node, call, open), () -> closed(key(call)));
+        .ifPresentOrElse(
+            open -> remember(node, call, open), () -> run.memory.leftOpen.close(key(call)));
   }
 
   void succeeded(Node node) {
-    if (!run.memory.cleanUps.isEmpty()) {
-      closed(key(run.calls.of(node, run.step(node))));
+    if (!run.memory.leftOpen.items().isEmpty()) {
+      run.memory.leftOpen.close(key(run.calls.of(node, run.step(node))));
     }
   }
 
@@ -88,7 +89,7 @@ final class CleanUpCalls {
 
   /** A repeated reservation has found the same Job, which its release will remove. */
   void reserved(ActionCall call) {
-    closed(key(call));
+    run.memory.leftOpen.close(key(call));
   }
 
   /** An execution of this script or workflow may be running, although the run has no record. */
@@ -112,7 +113,7 @@ final class CleanUpCalls {
   }
 
   private void remember(Node node, ActionCall call, LeftOpen open) {
-    run.memory.cleanUps.put(
+    run.memory.leftOpen.track(
         key(call), new CleanUpMemory(node.action().action(), call, open, Stage.NONE));
   }
 
@@ -128,13 +129,13 @@ final class CleanUpCalls {
 
   /** Starts the cleanups that the last event has made due. */
   void startDue() {
-    new TreeMap<>(run.memory.cleanUps)
+    new TreeMap<>(run.memory.leftOpen.items())
         .forEach((key, item) -> {
           if (item.open().kind().delaysUndo()
               && run.step(node(item)).state() == StepState.DONE
               && run.step(node(item)).inputs.values().equals(item.call().input())) {
             // A responder has confirmed that the step is done.
-            closed(key);
+            run.memory.leftOpen.close(key);
           } else if (item.stage() == Stage.NONE && !isRunning(key) && isDue(item)) {
             start(key, item.at(Stage.FIRST));
           }
@@ -163,7 +164,7 @@ final class CleanUpCalls {
 
   /** Retries each cleanup before the run ends; an undo or a responder may have closed the item. */
   void startLast() {
-    new TreeMap<>(run.memory.cleanUps)
+    new TreeMap<>(run.memory.leftOpen.items())
         .forEach((key, item) -> {
           if (item.stage() != Stage.LAST && !isRunning(key)) {
             start(key, item.at(Stage.LAST));
@@ -172,7 +173,7 @@ final class CleanUpCalls {
   }
 
   private void start(String key, CleanUpMemory item) {
-    run.memory.cleanUps.put(key, item);
+    run.memory.leftOpen.track(key, item);
     Duration total = item.stage() == Stage.PATIENT ? FOR_A_WORKER : UNTIL_REPORTED;
     run.call(
         StepTree.ROOT,
@@ -186,10 +187,10 @@ final class CleanUpCalls {
   }
 
   void answered(String key) {
-    CleanUpMemory item = run.memory.cleanUps.get(key);
+    CleanUpMemory item = run.memory.leftOpen.items().get(key);
     // If the lost attempt settled meanwhile, its request may have arrived after this cleanup.
     if (item != null && item.stage() != Stage.NONE) {
-      closed(key);
+      run.memory.leftOpen.close(key);
       StepMemory step = run.step(node(item));
       step.inputs.continueFrom(
           step.inputs.hint().map(hint -> Json.tree(LiveLine.addTo(hint, Text.EMPTY))));
@@ -203,13 +204,8 @@ final class CleanUpCalls {
     }
   }
 
-  private void closed(String key) {
-    run.memory.cleanUps.remove(key);
-    warnings.withdraw(key);
-  }
-
   void failed(String key, CallFailure failure) {
-    CleanUpMemory item = run.memory.cleanUps.get(key);
+    CleanUpMemory item = run.memory.leftOpen.items().get(key);
     if (item == null) {
       return;
     }
@@ -235,14 +231,14 @@ final class CleanUpCalls {
 
   /** Whether the rollback must wait for a cleanup, or for a responder's decision about one. */
   boolean delayUndo() {
-    return run.memory.cleanUps.entrySet().stream()
+    return run.memory.leftOpen.items().entrySet().stream()
         .anyMatch(it ->
             isRunning(it.getKey())
                 || (undoFollows() && isAskedAbout(run.step(node(it.getValue())))));
   }
 
   boolean isRunningFor(Node node) {
-    return run.memory.cleanUps.entrySet().stream()
+    return run.memory.leftOpen.items().entrySet().stream()
         .anyMatch(it -> it.getValue().call().step().equals(node.path) && isRunning(it.getKey()));
   }
 

@@ -352,7 +352,7 @@ final class Executions {
 
   /** Releases abandoned executions, and stops those that no responder has confirmed as done. */
   void releaseAbandoned() {
-    run.tree.inOrder(run.memory.steps, Executions::isAbandoned).forEach(this::releaseIfAbandoned);
+    run.tree.inOrder(run.memory.steps(), Executions::isAbandoned).forEach(this::releaseIfAbandoned);
   }
 
   void releaseIfAbandoned(Node node) {

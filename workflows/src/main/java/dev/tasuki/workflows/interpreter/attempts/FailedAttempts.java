@@ -198,7 +198,7 @@ final class FailedAttempts {
     Object host = run.step(node).inputs.values().get("host");
     return failure.code() == RunbookError.TARGET_UNSENT
         && host != null
-        && run.memory.steps.values().stream()
+        && run.memory.steps().values().stream()
             .noneMatch(it ->
                 (it.tries.began() || it.mayHaveChanged())
                     && host.equals(it.inputs.values().get("host")));

@@ -39,7 +39,7 @@ final class KeptFindings {
   private KeptFindings() {}
 
   static void take(RunMemory memory, String action, Map<String, Object> output, Instant now) {
-    memory.report.revise(before -> after(before, action, output, now, !memory.stack.isEmpty()));
+    memory.report.revise(before -> after(before, action, output, now, !memory.stack().isEmpty()));
   }
 
   /**

@@ -78,7 +78,7 @@ final class Resets {
     Optional<String> reset = run.step(node).resets.blocking();
     reset.ifPresent(run.memory.losses::acknowledge);
     goOn(run.step(node));
-    for (StepMemory step : List.copyOf(run.memory.steps.values())) {
+    for (StepMemory step : List.copyOf(run.memory.steps().values())) {
       boolean waits = step.holds.current().map(h -> h.kind() == Hold.Kind.RESET).orElse(false);
       if (waits && step.resets.blocking().equals(reset)) {
         goOn(step);

@@ -131,7 +131,7 @@ final class Standstills {
 
   /** All paused or frozen steps, for the caller to retry. */
   List<Node> released() {
-    return List.copyOf(run.memory.steps.entrySet()).stream()
+    return List.copyOf(run.memory.steps().entrySet()).stream()
         .filter(entry -> stands(entry.getValue()))
         .map(entry -> run.tree.node(entry.getKey()))
         .toList();

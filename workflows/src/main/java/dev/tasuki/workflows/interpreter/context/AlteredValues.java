@@ -178,6 +178,6 @@ public final class AlteredValues {
   }
 
   private Alterations stored(Node node, Function<StepMemory, Alterations> field) {
-    return Optional.ofNullable(run.memory.steps.get(node.path)).map(field).orElse(NONE);
+    return Optional.ofNullable(run.memory.steps().get(node.path)).map(field).orElse(NONE);
   }
 }

@@ -25,7 +25,7 @@ import java.util.Optional;
 public record CauseDoubts(Run run) {
   /** A diagnosis is in doubt until it answers, since the run may go on after its failure. */
   public void begin(Node node) {
-    if (isDiagnosis(node.step) && !run.memory.confirmed.containsKey(node.path)) {
+    if (isDiagnosis(node.step) && !run.memory.doubts.wasConfirmedBy(node.path)) {
       expect(node);
     }
   }
@@ -46,14 +46,14 @@ public record CauseDoubts(Run run) {
   /** A child that was cancelled or terminated reports nothing, so it stays in doubt. */
   public void childEnded(Node node, Event.ChildEnded end) {
     if (end.outcome().good()) {
-      run.memory.doubts.remove(node.path);
+      run.memory.doubts.dismiss(node.path);
     }
-    end.doubt().ifPresent(why -> run.memory.doubts.put(node.path, why));
+    end.doubt().ifPresent(why -> run.memory.doubts.raise(node.path, why));
   }
 
   /** The first doubt that concerns a step. It cannot read what other items of its loops found. */
   public Optional<Text> about(Node node) {
-    return run.memory.doubts.entrySet().stream()
+    return run.memory.doubts.byPath().entrySet().stream()
         .filter(doubt -> node.items().stream().noneMatch(it -> isBeside(doubt.getKey(), it)))
         .map(Map.Entry::getValue)
         .findFirst();
@@ -71,32 +71,31 @@ public record CauseDoubts(Run run) {
 
   /** Whether a person may have entered a value in this run, or steered it. */
   public boolean wasAttended() {
-    return run.memory.forms.values().stream().anyMatch(form -> form.revision > 0)
+    return run.memory.forms().values().stream().anyMatch(form -> form.revision > 0)
         || (run.memory.follows(RuleChange.WAITING_KEEPS_THE_STANDING_APPROVAL)
             ? run.memory.responders.haveAttended()
-            : run.memory.steps.values().stream().anyMatch(step -> step.holds.count() > 0));
+            : run.memory.steps().values().stream().anyMatch(step -> step.holds.count() > 0));
   }
 
   private void judge(Node node, List<ListedCause> causes) {
     Optional<ListedCause> unconfirmed = causes.stream().filter(it -> !it.confirmed()).findFirst();
     if (unconfirmed.isPresent()) {
-      run.memory.doubts.put(
+      run.memory.doubts.raise(
           node.path, Text.of("standing.outside.unconfirmed", unconfirmed.get().object()));
     } else if (causes.stream().anyMatch(ListedCause::related)) {
-      run.memory.doubts.remove(node.path);
-      run.memory.confirmed.put(node.path, subject(node));
+      run.memory.doubts.confirm(node.path, subject(node));
     } else if (verifiesFix(node)) {
-      run.memory.doubts.remove(node.path);
+      run.memory.doubts.dismiss(node.path);
     } else {
-      run.memory.doubts.put(node.path, Text.of("standing.outside.no-cause"));
+      run.memory.doubts.raise(node.path, Text.of("standing.outside.no-cause"));
     }
   }
 
   /** Whether the run has made a change, and looks again at what had a confirmed cause. */
   private boolean verifiesFix(Node node) {
     return node.role != Node.Role.GUARD
-        && run.memory.confirmed.containsValue(subject(node))
-        && run.memory.stack.stream().anyMatch(it -> it.kind != RunMemory.Undoable.Kind.FINALLY);
+        && run.memory.doubts.wasConfirmedFor(subject(node))
+        && run.memory.stack().stream().anyMatch(it -> it.kind != RunMemory.Undoable.Kind.FINALLY);
   }
 
   private String subject(Node node) {
@@ -110,7 +109,7 @@ public record CauseDoubts(Run run) {
 
   private void expect(Node node) {
     if (isUnattended()) {
-      run.memory.doubts.put(node.path, Text.of("standing.outside.no-result"));
+      run.memory.doubts.raise(node.path, Text.of("standing.outside.no-result"));
     }
   }
 

@@ -21,7 +21,7 @@ public record ChangeList(RunMemory memory, StepTree tree) {
   public record ListedTry(Try values, Try.Sent sent, UndoState undo) {}
 
   public List<ChangedStep> all() {
-    return among(memory.stack);
+    return among(memory.stack());
   }
 
   public List<ChangedStep> among(List<RunMemory.Undoable> entries) {
@@ -70,7 +70,7 @@ public record ChangeList(RunMemory memory, StepTree tree) {
    * finally} has not run.
    */
   public List<String> owed() {
-    return memory.stack.stream()
+    return memory.stack().stream()
         .filter(it -> it.state == UndoState.REGISTERED || it.state == UndoState.DEBT)
         .filter(it -> it.kind == RunMemory.Undoable.Kind.FINALLY || hasChanged(it))
         .map(it -> it.path)
@@ -80,7 +80,7 @@ public record ChangeList(RunMemory memory, StepTree tree) {
   /** The paths of the undo and {@code finally} steps that may have changed something. */
   public List<String> ofCleanups() {
     return tree
-        .inOrder(memory.steps, step -> step.calls.total() > 0 || step.mayHaveChanged())
+        .inOrder(memory.steps(), step -> step.calls.total() > 0 || step.mayHaveChanged())
         .stream()
         .filter(Node::unwinding)
         .filter(it ->
@@ -91,6 +91,6 @@ public record ChangeList(RunMemory memory, StepTree tree) {
 
   /** A child reports only the changes that it could have undone, so it may have left others. */
   public boolean hasChildren() {
-    return memory.stack.stream().anyMatch(it -> it.kind == RunMemory.Undoable.Kind.CHILD);
+    return memory.stack().stream().anyMatch(it -> it.kind == RunMemory.Undoable.Kind.CHILD);
   }
 }

@@ -23,7 +23,7 @@ public final class ChangeTurns {
 
   ChangeTurns(Run run) {
     this.run = run;
-    this.mayBeUnknown = new TreeSet<>(run.memory.steps.keySet());
+    this.mayBeUnknown = new TreeSet<>(run.memory.steps().keySet());
   }
 
   /** Call it whenever the outcome of a step may have become unknown. */
@@ -79,7 +79,9 @@ public final class ChangeTurns {
 
   private Stream<Node> unknown() {
     mayBeUnknown.removeIf(path ->
-        Optional.ofNullable(run.memory.steps.get(path)).filter(it -> it.tries.unknown()).isEmpty());
+        Optional.ofNullable(run.memory.steps().get(path))
+            .filter(it -> it.tries.unknown())
+            .isEmpty());
     return mayBeUnknown.stream()
         .flatMap(path -> run.tree.find(path).stream())
         .filter(this::holdsOthersUp);

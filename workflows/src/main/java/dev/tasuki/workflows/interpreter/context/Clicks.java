@@ -15,14 +15,11 @@ public final class Clicks {
   }
 
   public Optional<Text> told(String clickId, Person person) {
-    String name = name(clickId, person);
-    return Optional.ofNullable(run.memory.clicks.get(name))
-        .map(english -> run.memory.clickTexts.getOrDefault(name, Text.EMPTY).withEnglish(english));
+    return run.memory.clicks.replyTo(name(clickId, person));
   }
 
   public void count(String clickId, Person person, Text answer) {
-    run.memory.clicks.put(name(clickId, person), answer.english());
-    run.memory.clickTexts.put(name(clickId, person), answer);
+    run.memory.clicks.count(name(clickId, person), answer);
   }
 
   private static String name(String clickId, Person person) {

@@ -37,7 +37,7 @@ public final class DryRun {
 
   /** Whether a step has been simulated, so that the target differs from that of a real run. */
   public boolean begun() {
-    return on() && run.memory.steps.values().stream().anyMatch(step -> step.result.simulated());
+    return on() && run.memory.steps().values().stream().anyMatch(step -> step.result.simulated());
   }
 
   /** The path of a simulated step whose output this step needs; empty if this step can run. */
@@ -121,7 +121,7 @@ public final class DryRun {
   public Text summary() {
     Map<Fidelity, Integer> looked = new EnumMap<>(Fidelity.class);
     int passedBy = 0;
-    for (StepMemory step : run.memory.steps.values()) {
+    for (StepMemory step : run.memory.steps().values()) {
       if (step.result.fidelity().isPresent()) {
         looked.merge(step.result.fidelity().get(), 1, Integer::sum);
       } else if (step.result.simulated()) {

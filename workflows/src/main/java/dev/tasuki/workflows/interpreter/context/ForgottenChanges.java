@@ -34,8 +34,11 @@ public record ForgottenChanges(Run run) {
     IntentId.inJournal(journal, own.parent(), own.run())
         .forEach(it -> byStep.computeIfAbsent(it.step(), _ -> new ArrayList<>()).add(it));
     if (!byStep.isEmpty()) {
-      run.memory.steps.forEach((path, step) ->
-          byStep.computeIfPresent(IntentId.ofStep(path), (_, all) -> unexplained(path, step, all)));
+      run.memory
+          .steps()
+          .forEach((path, step) ->
+              byStep.computeIfPresent(
+                  IntentId.ofStep(path), (_, all) -> unexplained(path, step, all)));
     }
     return byStep.values().stream().anyMatch(all -> !all.isEmpty());
   }
@@ -50,7 +53,7 @@ public record ForgottenChanges(Run run) {
   /** A cleanup that a probe has found does not cover a change that the run has made since. */
   private boolean isOutdatedCleanup(String path, IntentId cleanup) {
     return run.tree.find(path).filter(Node::unwinding).isPresent()
-        && run.memory.stack.stream()
+        && run.memory.stack().stream()
             .flatMap(it -> run.step(run.tree.node(it.path)).resets.sent().times().stream())
             .anyMatch(time -> time > cleanup.time());
   }

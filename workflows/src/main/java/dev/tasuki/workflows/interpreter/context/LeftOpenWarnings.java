@@ -21,37 +21,33 @@ public record LeftOpenWarnings(Run run) {
 
   private static final int MOST_SHOWN = 3;
 
-  /** Shows a warning until it is withdrawn. If it is about a change, the owners are paged. */
+  /** Shows a warning until its item is closed. If it is about a change, the owners are paged. */
   public void report(String key, Node node, Text warning, CallFailure failure) {
     Text whole = Text.of("left-open.because", warning, Run.cut(failure.withCode(), 200));
-    boolean known = run.memory.leftOpen.put(key, whole) != null;
-    if (!known && run.tree.changes(node) && !run.start.body().requester().confirmsAlone()) {
+    boolean first = run.memory.leftOpen.warn(key, whole);
+    if (first && run.tree.changes(node) && !run.start.body().requester().confirmsAlone()) {
       page(node, warning);
     }
   }
 
   public void reportForgotten(Text warning) {
-    run.memory.leftOpen.put(FORGOTTEN, warning);
-  }
-
-  public void withdraw(String key) {
-    run.memory.leftOpen.remove(key);
+    run.memory.leftOpen.warn(FORGOTTEN, warning);
   }
 
   /** Repeats the warnings in the result of a child run, which has paged already. */
   public void inherit(String child, Text result) {
     if (run.memory.follows(RuleChange.NOTHING_IS_LEFT_OPEN)) {
-      result.argumentOf("left-open.all", 0).ifPresent(it -> run.memory.leftOpen.put(child, it));
+      result.argumentOf("left-open.all", 0).ifPresent(it -> run.memory.leftOpen.warn(child, it));
     }
   }
 
   /** The warning that leads the run's problems and result. Open access is listed first. */
   public Optional<Text> line() {
-    if (run.memory.leftOpen.isEmpty()) {
+    if (run.memory.leftOpen.warnings().isEmpty()) {
       return Optional.empty();
     }
     List<Text> all =
-        run.memory.leftOpen.entrySet().stream()
+        run.memory.leftOpen.warnings().entrySet().stream()
             .sorted(Comparator.comparing(it -> !isAccess(it.getKey())))
             .map(Map.Entry::getValue)
             .toList();
@@ -60,7 +56,7 @@ public record LeftOpenWarnings(Run run) {
   }
 
   private boolean isAccess(String key) {
-    CleanUpMemory item = run.memory.cleanUps.get(key);
+    CleanUpMemory item = run.memory.leftOpen.items().get(key);
     return item != null && item.open().kind() == LeftOpen.Kind.ACCESS;
   }
 

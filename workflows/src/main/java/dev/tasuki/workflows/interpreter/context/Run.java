@@ -98,7 +98,7 @@ public final class Run extends Outbox {
     this.turns = new ChangeTurns(this);
     this.receivers = new Receivers(memory.pending, tree);
     this.size = new RunSize(this, limits);
-    mayBeHeld.addAll(memory.steps.keySet());
+    mayBeHeld.addAll(memory.steps().keySet());
   }
 
   public StepMemory step(Node node) {
@@ -108,11 +108,11 @@ public final class Run extends Outbox {
   /** Removes the state of a step and of the steps inside it, so that they can run afresh. */
   public void forget(Node node) {
     List<String> paths =
-        memory.steps.keySet().stream()
+        memory.steps().keySet().stream()
             .filter(it -> it.equals(node.path) || it.startsWith(node.path + "/"))
             .toList();
     for (String path : paths) {
-      memory.steps.remove(path);
+      memory.forgetStep(path);
       size.changed(path);
       tree.find(path).ifPresent(it -> it.memory = Optional.empty());
     }
@@ -128,7 +128,7 @@ public final class Run extends Outbox {
   public SortedMap<String, Hold> holds() {
     SortedMap<String, Hold> holds = new TreeMap<>();
     for (String path : mayBeHeld) {
-      Optional.ofNullable(memory.steps.get(path))
+      Optional.ofNullable(memory.steps().get(path))
           .flatMap(step -> step.holds.current())
           .ifPresent(hold -> holds.put(path, hold));
     }
@@ -137,7 +137,7 @@ public final class Run extends Outbox {
   }
 
   public GateMemory gate(Node node) {
-    return memory.gates.computeIfAbsent(node.path, _ -> new GateMemory());
+    return memory.gate(node.path);
   }
 
   public void sayOfWaiters(GateMemory gate, Text detail) {
@@ -145,7 +145,7 @@ public final class Run extends Outbox {
   }
 
   public FormMemory form(Node node) {
-    return memory.forms.computeIfAbsent(node.path, _ -> new FormMemory());
+    return memory.form(node.path);
   }
 
   public ActionFacts facts(Node node) {
@@ -214,7 +214,7 @@ public final class Run extends Outbox {
   public Optional<Node> unsettled() {
     return tree
         .inOrder(
-            memory.steps,
+            memory.steps(),
             step ->
                 step.tries.unknown()
                     || step.phase() instanceof StepPhase.Acting
@@ -257,7 +257,7 @@ public final class Run extends Outbox {
 
   /** The stack entry of the step's {@code finally}, if any. */
   public Optional<RunMemory.Undoable> lastly(Node node) {
-    return memory.stack.stream()
+    return memory.stack().stream()
         .filter(e -> e.kind == RunMemory.Undoable.Kind.FINALLY && e.path.equals(node.path))
         .findFirst();
   }
@@ -301,7 +301,7 @@ public final class Run extends Outbox {
             || node.step instanceof Step.Run;
     if (works && step.holds.count() == 0) {
       node.gatekeeper()
-          .map(it -> memory.gates.get(it.path))
+          .map(it -> memory.gates().get(it.path))
           .ifPresent(
               gate -> step.time.started().ifPresent(since -> gate.workedBetween(since, now)));
     }

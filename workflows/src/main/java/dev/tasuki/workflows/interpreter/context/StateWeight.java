@@ -28,7 +28,7 @@ final class StateWeight {
 
   StateWeight(RunMemory memory) {
     this.memory = memory;
-    this.changed = new TreeSet<>(memory.steps.keySet());
+    this.changed = new TreeSet<>(memory.steps().keySet());
   }
 
   void changed(String path) {
@@ -53,7 +53,7 @@ final class StateWeight {
 
   private void weigh(String path) {
     PackedJson.Parts before = weighed.remove(path);
-    StepMemory step = memory.steps.get(path);
+    StepMemory step = memory.steps().get(path);
     if (step != null) {
       PackedJson.Parts now = PackedJson.parts(List.of(step.inputs.values(), step.result.stored()));
       weighed.put(path, now);

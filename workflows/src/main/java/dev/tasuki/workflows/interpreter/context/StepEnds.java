@@ -216,7 +216,7 @@ public final class StepEnds {
       return ending.messageText();
     }
     long unread =
-        run.memory.steps.entrySet().stream()
+        run.memory.steps().entrySet().stream()
             .filter(it ->
                 List.of(StepState.FAILED, StepState.TIMED_OUT).contains(it.getValue().state()))
             .filter(it ->

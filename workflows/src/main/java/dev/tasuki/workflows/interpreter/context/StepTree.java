@@ -116,7 +116,7 @@ public final class StepTree {
 
   public StepMemory step(Node node) {
     if (node.memory.isEmpty()) {
-      node.memory = Optional.of(memory.steps.computeIfAbsent(node.path, _ -> new StepMemory()));
+      node.memory = Optional.of(memory.step(node.path));
     }
     return node.memory.get();
   }
@@ -365,7 +365,7 @@ public final class StepTree {
       loop.children.clear();
       byPath.keySet().removeIf(path -> path.startsWith(loop.path + "."));
     }
-    StepMemory remembered = memory.steps.get(loop.path);
+    StepMemory remembered = memory.steps().get(loop.path);
     int count = remembered == null ? 0 : remembered.loop.items().map(List::size).orElse(0);
     for (int i = 0; i < count; i++) {
       loop.children.add(item(loop, i));

@@ -70,7 +70,7 @@ public final class Forms {
     if (run.clicks.told(answer.clickId(), answer.person()).isPresent()) {
       return;
     }
-    FormMemory form = run.memory.forms.get(answer.step());
+    FormMemory form = run.memory.forms().get(answer.step());
     if (form == null || form.revision == 0) {
       throw new RunbookException(
           RunbookError.QUESTION_CLOSED, Text.of("form.not-open", answer.step(), open()));
@@ -123,7 +123,7 @@ public final class Forms {
 
   private Text open() {
     return ValueText.paths(
-        run.memory.forms, form -> form.state == FormMemory.State.OPEN, Text.of("value.none"));
+        run.memory.forms(), form -> form.state == FormMemory.State.OPEN, Text.of("value.none"));
   }
 
   /** Applies a validated answer. A manual task's result is passed to {@code taskDone}. */
@@ -143,7 +143,7 @@ public final class Forms {
   public List<OpenForm> shown() {
     List<OpenForm> forms = new ArrayList<>();
     for (Node node :
-        run.tree.inOrder(run.memory.forms, form -> form.state == FormMemory.State.OPEN)) {
+        run.tree.inOrder(run.memory.forms(), form -> form.state == FormMemory.State.OPEN)) {
       FormMemory form = run.form(node);
       if (node.step instanceof Step.Ask || node.task()) {
         forms.add(

@@ -32,10 +32,13 @@ record ExcludedApprovers(RunMemory memory, StartRecord start, StepTree tree) {
       return List.of();
     }
     List<ExcludedApprover> all = new ArrayList<>();
-    memory.forms.forEach((path, form) ->
-        form.by
-            .filter(_ -> anyForm || read(path))
-            .ifPresent(who -> all.add(new ExcludedApprover(who, ExcludedApprover.Why.FORM, path))));
+    memory
+        .forms()
+        .forEach((path, form) ->
+            form.by
+                .filter(_ -> anyForm || read(path))
+                .ifPresent(
+                    who -> all.add(new ExcludedApprover(who, ExcludedApprover.Why.FORM, path))));
     all.add(new ExcludedApprover(start.requester().name(), ExcludedApprover.Why.REQUESTER, ""));
     memory
         .responders

@@ -56,7 +56,7 @@ final class GateDecisions {
       return;
     }
     String path = decision.gate();
-    GateMemory gate = run.memory.gates.get(path);
+    GateMemory gate = run.memory.gates().get(path);
     if (gate == null || gate.revision() == 0) {
       throw new RunbookException(
           RunbookError.QUESTION_CLOSED, Text.of("decision.unknown-gate", path, openRequests()));
@@ -170,7 +170,7 @@ final class GateDecisions {
   }
 
   private Text openRequests() {
-    return ValueText.paths(run.memory.gates, GateMemory::isOpen, Text.of("value.none"));
+    return ValueText.paths(run.memory.gates(), GateMemory::isOpen, Text.of("value.none"));
   }
 
   void decided(Signed<DecisionRecord> signed) {

@@ -104,7 +104,7 @@ public final class Gatekeeper {
 
   /** Whether this revision of the gate's approval request is open. */
   public boolean asks(String path, int revision) {
-    GateMemory gate = run.memory.gates.get(path);
+    GateMemory gate = run.memory.gates().get(path);
     return gate != null && gate.isOpen() && gate.revision() == revision;
   }
 
@@ -136,7 +136,7 @@ public final class Gatekeeper {
 
   /** A reset may have lost a denial or an abort, so no decision from before it counts. */
   public void invalidateAfterReset() {
-    new TreeMap<>(run.memory.gates)
+    new TreeMap<>(run.memory.gates())
         .forEach((path, gate) -> {
           if (gate.hasPassed()) {
             gate.closeAfterReset();
@@ -260,7 +260,7 @@ public final class Gatekeeper {
       return;
     }
     run.readPremise();
-    for (Map.Entry<String, GateMemory> entry : List.copyOf(run.memory.gates.entrySet())) {
+    for (Map.Entry<String, GateMemory> entry : List.copyOf(run.memory.gates().entrySet())) {
       GateMemory gate = entry.getValue();
       if (gate.asking() && !gate.waiters().isEmpty()) {
         reissue(run.tree.node(entry.getKey()), run.alertOver().stream().toList());
@@ -270,7 +270,7 @@ public final class Gatekeeper {
 
   public List<OpenApproval> shown() {
     List<OpenApproval> shown = new ArrayList<>();
-    List<Node> open = run.tree.inOrder(run.memory.gates, GateMemory::isOpen);
+    List<Node> open = run.tree.inOrder(run.memory.gates(), GateMemory::isOpen);
     List<ExcludedApprover> excluded = open.isEmpty() ? List.of() : decisions.excluded.all();
     for (Node node : open) {
       GateMemory gate = run.gate(node);

@@ -39,7 +39,7 @@ record LoopLengths(Run run) {
   void checkLeftOutOf(Node gate) {
     for (Node node :
         run.tree.inOrder(
-            run.memory.steps,
+            run.memory.steps(),
             step -> !step.over() && step.loop.items().filter(List::isEmpty).isPresent())) {
       if (node.inside(gate) && node.step instanceof Step.Loop loop) {
         checkList(node, loop);

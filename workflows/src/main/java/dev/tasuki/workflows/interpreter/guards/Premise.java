@@ -62,7 +62,7 @@ final class Premise {
 
   /** Whether the run may have made a change of at least this risk. */
   private boolean changed(Risk least) {
-    return run.memory.stack.stream()
+    return run.memory.stack().stream()
         .anyMatch(entry ->
             switch (entry.kind) {
               case FINALLY -> false;

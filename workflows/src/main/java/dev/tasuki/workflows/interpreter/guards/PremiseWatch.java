@@ -114,7 +114,7 @@ final class PremiseWatch {
   }
 
   private int attempts() {
-    return run.memory.stack.stream()
+    return run.memory.stack().stream()
         .mapToInt(entry -> run.step(run.tree.node(entry.path)).calls.total())
         .sum();
   }

@@ -122,7 +122,7 @@ public final class HeldSteps {
   }
 
   private void checkHeld(CommandRecord command) {
-    StepMemory step = run.memory.steps.get(command.step());
+    StepMemory step = run.memory.steps().get(command.step());
     Optional<Hold> hold = step == null ? Optional.empty() : step.holds.current();
     if (hold.isEmpty()) {
       throw new RunbookException(
@@ -185,7 +185,7 @@ public final class HeldSteps {
 
   private void checkMayPassOver(CommandRecord command) {
     if (verifies(command.step())
-        && !run.memory.gates.values().stream()
+        && !run.memory.gates().values().stream()
             .flatMap(gate -> gate.policy().stream())
             .allMatch(policy -> Quorum.mayDecide(policy, command.person()))) {
       throw new RunbookException(
@@ -265,7 +265,9 @@ public final class HeldSteps {
 
   private Text heldSteps() {
     return ValueText.paths(
-            run.memory.steps, step -> step.holds.current().isPresent(), Text.of("steps.none-held"))
+            run.memory.steps(),
+            step -> step.holds.current().isPresent(),
+            Text.of("steps.none-held"))
         .cut(500);
   }
 

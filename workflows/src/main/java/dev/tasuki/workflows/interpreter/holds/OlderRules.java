@@ -62,7 +62,7 @@ record OlderRules(Run run) {
   }
 
   private boolean isDoneChange(Node node) {
-    StepMemory step = run.memory.steps.get(node.path);
+    StepMemory step = run.memory.steps().get(node.path);
     return step != null
         && step.state() == StepState.DONE
         && (node.step instanceof Step.Run

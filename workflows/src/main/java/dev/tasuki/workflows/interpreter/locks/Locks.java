@@ -63,7 +63,7 @@ public final class Locks {
     }
     try {
       for (var wanted : wanted(node).entrySet()) {
-        LockMemory lock = run.memory.locks.get(wanted.getKey());
+        LockMemory lock = run.memory.locks.byKey().get(wanted.getKey());
         if (lock == null || lock.lost) {
           ask(wanted.getKey(), wanted.getValue());
           return false;
@@ -108,9 +108,9 @@ public final class Locks {
     lock.owner = owner;
     lock.since = run.now;
     lock.asked = run.memory.stampLockRequest(run.now);
-    LockMemory lost = run.memory.locks.put(key, lock);
-    if (lost != null && run.memory.follows(RuleChange.LOST_LOCK_STAYS_WITH_ITS_STEPS)) {
-      lost.users().forEach(path -> share(lock, path));
+    Optional<LockMemory> lost = run.memory.locks.ask(key, lock);
+    if (lost.isPresent() && run.memory.follows(RuleChange.LOST_LOCK_STAYS_WITH_ITS_STEPS)) {
+      lost.get().users().forEach(path -> share(lock, path));
     }
     request(key, lock);
     run.timer(owner, Purpose.LOCK_LATE, key, LONGEST, "the lock " + key + " is waited for");
@@ -156,7 +156,7 @@ public final class Locks {
 
   private Text waiting() {
     List<Text> missing =
-        run.memory.locks.entrySet().stream()
+        run.memory.locks.byKey().entrySet().stream()
             .filter(e -> !e.getValue().held)
             .map(e -> withPlace(e.getKey(), e.getValue()))
             .toList();
@@ -176,7 +176,7 @@ public final class Locks {
       // The update is for an earlier run with this id. The lock detects that that run is gone.
       return;
     }
-    LockMemory lock = run.memory.locks.get(update.key());
+    LockMemory lock = run.memory.locks.byKey().get(update.key());
     if (lock == null) {
       if (update.word() == LockUpdate.Word.GRANTED) {
         run.orders.add(new RunOrder.ReleaseLock(update.key(), update.asked()));
@@ -210,7 +210,7 @@ public final class Locks {
    * them. They are not released, because requests already sent may still take effect.
    */
   public void lost() {
-    for (LockMemory lock : run.memory.locks.values()) {
+    for (LockMemory lock : run.memory.locks.byKey().values()) {
       if (lock.held) {
         lock.held = false;
         lock.lost = true;
@@ -222,11 +222,14 @@ public final class Locks {
   /** Repeats the open requests. A lock that has one already keeps the run's place in its queue. */
   public void askAgain() {
     if (run.memory.follows(RuleChange.WAKING_REPEATS_LOCK_REQUESTS)) {
-      run.memory.locks.forEach((key, lock) -> {
-        if (!lock.held && !lock.lost) {
-          request(key, lock);
-        }
-      });
+      run.memory
+          .locks
+          .byKey()
+          .forEach((key, lock) -> {
+            if (!lock.held && !lock.lost) {
+              request(key, lock);
+            }
+          });
     }
   }
 
@@ -237,7 +240,7 @@ public final class Locks {
   /** Gives up on a lock, and holds the steps that wait for it. A retry requests it again. */
   private void late(String key, Text why) {
     forget(key);
-    for (String path : run.memory.cleanupsAtLocks) {
+    for (String path : run.memory.locks.waitingCleanups().toList()) {
       Node next = run.tree.node(path);
       if (run.step(next).phase() instanceof StepPhase.Idle
           && wants(next.origin.orElseThrow(), key)) {
@@ -268,7 +271,7 @@ public final class Locks {
 
   /** The request may have arrived although its call failed, and a change may rely on the lock. */
   private void failed(String key, CallFailure failure) {
-    LockMemory lock = run.memory.locks.get(key);
+    LockMemory lock = run.memory.locks.byKey().get(key);
     if (lock != null
         && lock.held
         && run.memory.follows(RuleChange.GRANTED_LOCK_SURVIVES_ITS_REQUEST)) {
@@ -279,13 +282,15 @@ public final class Locks {
 
   void forget(String key) {
     dropTimer(key);
-    Optional.ofNullable(run.memory.locks.remove(key))
+    run.memory
+        .locks
+        .release(key)
         .ifPresent(lock -> run.orders.add(new RunOrder.ReleaseLock(key, lock.asked)));
   }
 
   /** Releases each lock whose steps have all ended. */
   public void sweep() {
-    for (var lock : new TreeMap<>(run.memory.locks).entrySet()) {
+    for (var lock : new TreeMap<>(run.memory.locks.byKey()).entrySet()) {
       List<String> left =
           lock.getValue().users().filter(path -> !run.step(run.tree.node(path)).over()).toList();
       if (left.isEmpty()) {
@@ -302,7 +307,9 @@ public final class Locks {
       boolean held =
           wanted(node).keySet().stream()
               .allMatch(key ->
-                  Optional.ofNullable(run.memory.locks.get(key)).map(l -> l.held).orElse(false));
+                  Optional.ofNullable(run.memory.locks.byKey().get(key))
+                      .map(l -> l.held)
+                      .orElse(false));
       // A lock that is held for another step would be released with that step.
       return (held && !run.memory.follows(RuleChange.CLEANUP_KEEPS_TO_ITS_LOCKS)) || ready(node);
     } catch (RunbookException e) {
@@ -315,9 +322,9 @@ public final class Locks {
   public boolean delayCleanup(Node next) {
     boolean waits = !readyToUndo(next.origin.orElseThrow());
     if (waits && run.memory.follows(RuleChange.CLEANUP_KEEPS_TO_ITS_LOCKS)) {
-      run.memory.cleanupsAtLocks.add(next.path);
+      run.memory.locks.delayCleanup(next.path);
     } else {
-      run.memory.cleanupsAtLocks.remove(next.path);
+      run.memory.locks.admitCleanup(next.path);
     }
     return waits;
   }
@@ -330,14 +337,16 @@ public final class Locks {
                 .count()
             > 1;
     if (!others) {
-      List.copyOf(run.memory.locks.entrySet()).stream()
+      List.copyOf(run.memory.locks.byKey().entrySet()).stream()
           .filter(e -> !e.getValue().held && !isAwaitedByCleanup(e.getKey()))
           .forEach(e -> withdraw(e.getKey(), e.getValue()));
     }
   }
 
   private boolean isAwaitedByCleanup(String key) {
-    return run.memory.cleanupsAtLocks.stream()
+    return run.memory
+        .locks
+        .waitingCleanups()
         .anyMatch(path -> wants(run.tree.node(path).origin.orElseThrow(), key));
   }
 
@@ -352,7 +361,7 @@ public final class Locks {
   }
 
   public void freeAll() {
-    List.copyOf(run.memory.locks.keySet()).forEach(this::forget);
+    List.copyOf(run.memory.locks.byKey().keySet()).forEach(this::forget);
   }
 
   public void check(TakeRecord take) {

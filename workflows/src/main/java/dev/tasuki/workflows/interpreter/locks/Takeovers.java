@@ -39,7 +39,7 @@ final class Takeovers {
     if (take.reason().isBlank()) {
       throw new RunbookException(RunbookError.REASON_MISSING, Text.of("reason.lock"));
     }
-    LockMemory lock = run.memory.locks.get(take.key());
+    LockMemory lock = run.memory.locks.byKey().get(take.key());
     if (lock == null || !lock.held || run.memory.outcome().isPresent()) {
       throw kept(Text.of("takeover.not-holder", Run.cut(take.key(), 200)));
     }
@@ -76,14 +76,14 @@ final class Takeovers {
             .filter(node -> node.inside(owner) || owner.inside(node))
             .map(node -> node.path)
             .anyMatch(path ->
-                Optional.ofNullable(run.memory.gates.get(path))
+                Optional.ofNullable(run.memory.gates().get(path))
                         .filter(GateMemory::isOpen)
                         .isPresent()
-                    || Optional.ofNullable(run.memory.forms.get(path))
+                    || Optional.ofNullable(run.memory.forms().get(path))
                         .filter(form -> form.state == FormMemory.State.OPEN)
                         .isPresent());
     return asks
-        || run.memory.steps.entrySet().stream()
+        || run.memory.steps().entrySet().stream()
             .filter(step -> step.getValue().holds.current().isPresent())
             .flatMap(step -> run.tree.find(step.getKey()).stream())
             .anyMatch(node -> node.aside() || node.inside(owner));
@@ -93,9 +93,10 @@ final class Takeovers {
   void carryOut(TakeRecord take) {
     Text by =
         Text.of("takeover.done", take.key(), take.person().name(), Run.cut(take.reason(), 200));
-    List<Node> users = users(Optional.ofNullable(run.memory.locks.get(take.key())).orElseThrow());
+    List<Node> users =
+        users(Optional.ofNullable(run.memory.locks.byKey().get(take.key())).orElseThrow());
     locks.forget(take.key());
-    for (String path : List.copyOf(run.memory.gates.keySet())) {
+    for (String path : List.copyOf(run.memory.gates().keySet())) {
       Node node = run.tree.node(path);
       if (users.stream().anyMatch(user -> node.inside(user) || user.inside(node))) {
         close(node, by);

@@ -15,18 +15,16 @@ import dev.tasuki.values.message.WithEnglish;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
  * The whole state of a run, which continue-as-new carries as flat JSON. It owns how the run begins
- * and ends, and each part owns its fields. A collection is changed only by the class that its
- * comment names.
+ * and ends, and each part owns its fields.
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonFields
@@ -39,39 +37,16 @@ public final class RunMemory {
   @JsonUnwrapped public final ReportMemory report = new ReportMemory();
   public final PremiseMemory premise = new PremiseMemory();
 
-  // By the path of the step. Run creates an entry when it is first asked for.
-  public final SortedMap<String, StepMemory> steps = new TreeMap<>();
-  public final SortedMap<String, GateMemory> gates = new TreeMap<>();
-  public final SortedMap<String, FormMemory> forms = new TreeMap<>();
+  // These three are kept by the path of the step. An entry is created when it is first asked for.
+  private final SortedMap<String, StepMemory> steps = new TreeMap<>();
+  private final SortedMap<String, GateMemory> gates = new TreeMap<>();
+  private final SortedMap<String, FormMemory> forms = new TreeMap<>();
 
-  /** For {@code Locks}: the locks by their keys. */
-  public final SortedMap<String, LockMemory> locks = new TreeMap<>();
-
-  /** For {@code Locks}: the next steps of the cleanups that wait for a lock. */
-  @JsonInclude(JsonInclude.Include.NON_EMPTY)
-  public final SortedSet<String> cleanupsAtLocks = new TreeSet<>();
-
-  /** For {@code Unwinder}: what {@link #push} has registered. A rollback starts from its end. */
-  public final List<Undoable> stack = new ArrayList<>();
-
-  /** For {@code CleanUpCalls}: what attempts have left open. */
-  @JsonInclude(JsonInclude.Include.NON_EMPTY)
-  public final SortedMap<String, CleanUpMemory> cleanUps = new TreeMap<>();
-
-  /** For {@code LeftOpenWarnings}: its warnings, which share keys with {@link #cleanUps}. */
-  @JsonInclude(JsonInclude.Include.NON_EMPTY)
-  public final SortedMap<String, Text> leftOpen = new TreeMap<>();
-
-  /**
-   * For {@code CauseDoubts}: why a diagnosis confirms no cause, or why a child's result is not
-   * covered, by the path of its step. The doubt of a parent is at the empty path.
-   */
-  @JsonInclude(JsonInclude.Include.NON_EMPTY)
-  public final SortedMap<String, Text> doubts = new TreeMap<>();
-
-  /** For {@code CauseDoubts}: what each step has diagnosed, once it has confirmed a cause. */
-  @JsonInclude(JsonInclude.Include.NON_EMPTY)
-  public final SortedMap<String, String> confirmed = new TreeMap<>();
+  // The order of the fields is the order of the stored JSON.
+  @JsonUnwrapped public final LockTable locks = new LockTable();
+  private final List<Undoable> stack = new ArrayList<>();
+  @JsonUnwrapped public final LeftOpenMemory leftOpen = new LeftOpenMemory();
+  @JsonUnwrapped public final DoubtMemory doubts = new DoubtMemory();
 
   /** The rules version that the run started with; see {@link RuleChange}. */
   int semantics;
@@ -95,17 +70,38 @@ public final class RunMemory {
   @WithEnglish("message")
   private Text messageText = Text.EMPTY;
 
-  /** For {@code Clicks}: the reply to each click, so that a resent click counts once. */
-  public final SortedMap<String, String> clicks = new TreeMap<>();
-
-  /**
-   * The texts of {@link #clicks}. Both stay, because a replay depends on the length of this state.
-   */
-  @JsonInclude(JsonInclude.Include.NON_EMPTY)
-  public final SortedMap<String, Text> clickTexts = new TreeMap<>();
+  @JsonUnwrapped public final ClickMemory clicks = new ClickMemory();
 
   @WithEnglish("notes")
   private List<Text> noteTexts = List.of();
+
+  public SortedMap<String, StepMemory> steps() {
+    return Collections.unmodifiableSortedMap(steps);
+  }
+
+  public StepMemory step(String path) {
+    return steps.computeIfAbsent(path, _ -> new StepMemory());
+  }
+
+  public void forgetStep(String path) {
+    steps.remove(path);
+  }
+
+  public SortedMap<String, GateMemory> gates() {
+    return Collections.unmodifiableSortedMap(gates);
+  }
+
+  public GateMemory gate(String path) {
+    return gates.computeIfAbsent(path, _ -> new GateMemory());
+  }
+
+  public SortedMap<String, FormMemory> forms() {
+    return Collections.unmodifiableSortedMap(forms);
+  }
+
+  public FormMemory form(String path) {
+    return forms.computeIfAbsent(path, _ -> new FormMemory());
+  }
 
   public Optional<Instant> started() {
     return started;
@@ -216,17 +212,12 @@ public final class RunMemory {
     caveat = withCaveat;
   }
 
-  public void inheritDoubt(Text ofParent) {
-    doubts.put("", ofParent);
-  }
-
   public Text message() {
     return messageText;
   }
 
   public void end(RunState how, Text result) {
     outcome = Optional.of(how);
-
     messageText = result;
   }
 
@@ -241,6 +232,17 @@ public final class RunMemory {
   /** See {@link Ending#leave}. */
   public boolean leaves() {
     return ending.map(Ending::leave).orElse(false);
+  }
+
+  /** What there is to undo or to clean up. A rollback starts from the end. */
+  public List<Undoable> stack() {
+    return Collections.unmodifiableList(stack);
+  }
+
+  /** Takes off a {@code finally} that has run when its own step ended. */
+  public void drop(Undoable entry) {
+    checkState(entry.settled, "An entry stays on the stack until it is settled.");
+    stack.remove(entry);
   }
 
   /** Puts an entry on the stack, unless it is there. */
@@ -311,7 +313,7 @@ public final class RunMemory {
    */
   public static RunMemory withAlteredParameters(Alterations parameters) {
     RunMemory memory = new RunMemory();
-    memory.steps.computeIfAbsent("", _ -> new StepMemory()).inputs.markAltered(parameters);
+    memory.step("").inputs.markAltered(parameters);
     memory.hasAltered = true;
     return memory;
   }

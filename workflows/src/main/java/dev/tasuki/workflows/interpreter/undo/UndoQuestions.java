@@ -109,7 +109,7 @@ record UndoQuestions(Run run) {
   private Optional<Text> mayStillRun(Node first) {
     return first
         .origin
-        .filter(it -> run.memory.leftOpen.containsKey(it.path))
+        .filter(it -> run.memory.leftOpen.warnings().containsKey(it.path))
         .map(_ -> Text.of("undo.change-may-run", change(first)));
   }
 

@@ -40,7 +40,7 @@ public final class Unwinder {
    * @param undo whether changes are undone; {@code finally} steps run either way
    */
   public boolean advance(boolean undo) {
-    List<RunMemory.Undoable> stack = run.memory.stack;
+    List<RunMemory.Undoable> stack = run.memory.stack();
     // Responders can retry several failed rollbacks at once, but they run one at a time.
     if (run.memory.follows(RuleChange.ROLLBACK_RESUMES_WHERE_IT_FAILED)
         && !stack.stream()
@@ -177,7 +177,7 @@ public final class Unwinder {
   }
 
   public void retry(Node node) {
-    for (RunMemory.Undoable undo : run.memory.stack) {
+    for (RunMemory.Undoable undo : run.memory.stack()) {
       if (undo.state == UndoState.DEBT && failing(undo) == node) {
         undo.state = UndoState.RUNNING;
         undo.settled = false;
@@ -189,7 +189,7 @@ public final class Unwinder {
 
   /** Resumes a failed rollback after a responder has done its failed step manually. */
   public void doneByHand(Node node) {
-    for (RunMemory.Undoable undo : run.memory.stack) {
+    for (RunMemory.Undoable undo : run.memory.stack()) {
       if (undo.state == UndoState.DEBT && failing(undo) == node) {
         boolean child = undo.kind == RunMemory.Undoable.Kind.CHILD;
         undo.state = child ? UndoState.UNDONE : UndoState.RUNNING;
@@ -201,7 +201,7 @@ public final class Unwinder {
 
   /** Cancels a running undo after {@code abort --leave}, and returns whether it has stopped. */
   public boolean cancel() {
-    for (RunMemory.Undoable undo : run.memory.stack) {
+    for (RunMemory.Undoable undo : run.memory.stack()) {
       if (undo.state == UndoState.RUNNING) {
         if (!walk.cancel(failing(undo))) {
           return false;
@@ -232,7 +232,7 @@ public final class Unwinder {
         return false;
       }
       if (entry.get().state != UndoState.DEBT) {
-        run.memory.stack.remove(entry.get());
+        run.memory.drop(entry.get());
       }
     }
     run.settle(node, left.state(), left.detailText());

@@ -34,28 +34,32 @@ final class AnswerViews {
 
   private static List<GivenAnswer> of(RunMemory memory) {
     List<GivenAnswer> answers = new ArrayList<>(memory.responders.commands());
-    memory.gates.forEach((path, gate) -> {
-      gate.passages()
-          .values()
-          .forEach(passage -> decided(path, passage.decisions(), true, answers));
-      if (!gate.passages().containsKey(gate.revision())) {
-        decided(path, gate.decisions(), false, answers);
-      }
-    });
-    memory.forms.forEach((path, form) ->
-        form.answered
-            .filter(_ -> form.state == FormMemory.State.ANSWERED)
-            .ifPresent(at ->
-                answers.add(
-                    new GivenAnswer(
-                        path,
-                        form.revision,
-                        GivenAnswer.ANSWER,
-                        form.by.orElse(""),
-                        at,
-                        "",
-                        form.answer,
-                        true))));
+    memory
+        .gates()
+        .forEach((path, gate) -> {
+          gate.passages()
+              .values()
+              .forEach(passage -> decided(path, passage.decisions(), true, answers));
+          if (!gate.passages().containsKey(gate.revision())) {
+            decided(path, gate.decisions(), false, answers);
+          }
+        });
+    memory
+        .forms()
+        .forEach((path, form) ->
+            form.answered
+                .filter(_ -> form.state == FormMemory.State.ANSWERED)
+                .ifPresent(at ->
+                    answers.add(
+                        new GivenAnswer(
+                            path,
+                            form.revision,
+                            GivenAnswer.ANSWER,
+                            form.by.orElse(""),
+                            at,
+                            "",
+                            form.answer,
+                            true))));
     answers.sort(Comparator.comparing(GivenAnswer::at));
     return answers;
   }

@@ -68,7 +68,7 @@ final class CleanUps {
   }
 
   private StepState state(Node node) {
-    StepMemory memory = run.memory.steps.get(node.path);
+    StepMemory memory = run.memory.steps().get(node.path);
     return memory == null ? StepState.PENDING : memory.state();
   }
 }

@@ -86,7 +86,7 @@ record FailedItems(Run run) {
   }
 
   private boolean hasForgotten() {
-    return run.memory.leftOpen.containsKey(LeftOpenWarnings.FORGOTTEN);
+    return run.memory.leftOpen.warnings().containsKey(LeftOpenWarnings.FORGOTTEN);
   }
 
   /** Names the changes that have run inside this step, and that the new run would make again. */

@@ -64,8 +64,8 @@ final class Fold {
         .sorted(Comparator.comparing(it -> !run.step(it).tries.unknown()))
         .limit(UNCERTAIN_HOLDS)
         .forEach(steps::add);
-    steps.addAll(run.tree.inOrder(run.memory.gates, GateMemory::asking));
-    steps.addAll(run.tree.inOrder(run.memory.forms, form -> form.state == FormMemory.State.OPEN));
+    steps.addAll(run.tree.inOrder(run.memory.gates(), GateMemory::asking));
+    steps.addAll(run.tree.inOrder(run.memory.forms(), form -> form.state == FormMemory.State.OPEN));
     return steps;
   }
 

@@ -35,7 +35,7 @@ final class ItemStates {
 
   ItemStates(Run run) {
     this.run = run;
-    for (RunMemory.Undoable entry : run.memory.stack) {
+    for (RunMemory.Undoable entry : run.memory.stack()) {
       if (run.changes.hasChanged(entry)) {
         undos.put(entry.path, entry.state);
       }

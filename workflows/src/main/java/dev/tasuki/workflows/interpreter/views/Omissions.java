@@ -66,7 +66,7 @@ final class Omissions {
   private boolean isCovered(Node node) {
     if (covered.isEmpty()) {
       Set<String> paths = new TreeSet<>();
-      run.memory.gates.values().stream()
+      run.memory.gates().values().stream()
           .flatMap(Omissions::everCovered)
           .flatMap(step -> run.tree.find(step.path()).stream())
           .flatMap(step -> step.outwards().stream())

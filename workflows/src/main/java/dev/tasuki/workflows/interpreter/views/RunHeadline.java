@@ -52,15 +52,15 @@ record RunHeadline(Run run) {
       return memory.ending().get().undo() ? RunState.UNDOING : RunState.RUNNING;
     }
     boolean asks =
-        memory.gates.values().stream().anyMatch(GateMemory::isOpen)
-            || memory.forms.values().stream().anyMatch(f -> f.state == FormMemory.State.OPEN);
+        memory.gates().values().stream().anyMatch(GateMemory::isOpen)
+            || memory.forms().values().stream().anyMatch(f -> f.state == FormMemory.State.OPEN);
     boolean waits = !memory.pending.works() && !memory.pending.byId().isEmpty();
     return asks || waits ? RunState.WAITING : RunState.RUNNING;
   }
 
   /** Returns a step that a pause blocks. */
   private Optional<StepMemory> stopped() {
-    return run.memory.steps.values().stream()
+    return run.memory.steps().values().stream()
         .filter(step -> step.phase() instanceof StepPhase.Switched)
         .filter(step ->
             step.time.standstill().filter(by -> by.kind() == Standstill.Kind.PAUSE).isPresent())
@@ -132,14 +132,14 @@ record RunHeadline(Run run) {
       return Text.of("form.waiting", ValueText.anyOf(first.who()), first.promptText());
     }
     Optional<Text> locked =
-        run.memory.steps.values().stream()
+        run.memory.steps().values().stream()
             .filter(step -> step.phase() instanceof StepPhase.Locking)
             .map(StepMemory::detail)
             .findFirst();
     if (locked.isPresent() && state == RunState.WAITING) {
       return locked.get();
     }
-    if (active().isEmpty() && !run.memory.cleanUps.isEmpty()) {
+    if (active().isEmpty() && !run.memory.leftOpen.items().isEmpty()) {
       return Text.of("left-open.cleaning");
     }
     return active()

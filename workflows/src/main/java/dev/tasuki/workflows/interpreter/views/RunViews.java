@@ -97,13 +97,15 @@ public final class RunViews {
    */
   public OpenItems unseen(Predicate<String> isNew) {
     List<OpenApproval> approvals = new ArrayList<>();
-    run.memory.gates.forEach((path, gate) -> {
-      if (gate.isOpen() && isNew.test("question " + path + " " + gate.revision())) {
-        requests.open().stream()
-            .filter(it -> it.request().gate().equals(path))
-            .forEach(it -> approvals.add(requests.shown(it, Fold.none(run), List.of())));
-      }
-    });
+    run.memory
+        .gates()
+        .forEach((path, gate) -> {
+          if (gate.isOpen() && isNew.test("question " + path + " " + gate.revision())) {
+            requests.open().stream()
+                .filter(it -> it.request().gate().equals(path))
+                .forEach(it -> approvals.add(requests.shown(it, Fold.none(run), List.of())));
+          }
+        });
     List<HeldStep> held =
         new ArrayList<>(
             heldSteps.shown(
@@ -228,8 +230,8 @@ public final class RunViews {
     Fold fold = folds ? summary(asked) : Fold.none(run);
     List<RunMemory.Undoable> stack =
         fold.hidesAny()
-            ? run.memory.stack.stream().filter(it -> fold.shows(run.tree.node(it.path))).toList()
-            : run.memory.stack;
+            ? run.memory.stack().stream().filter(it -> fold.shows(run.tree.node(it.path))).toList()
+            : run.memory.stack();
     int from = Math.max(0, stack.size() - ChangeViews.AT_A_GLANCE);
     Open open = open(asked, fold, List.of());
     StepViews.Window window =
@@ -271,8 +273,12 @@ public final class RunViews {
 
   private List<RunLock> locks() {
     List<RunLock> locks = new ArrayList<>();
-    run.memory.locks.forEach((key, lock) ->
-        locks.add(new RunLock(key, lock.held, lock.owner, lock.since, lock.holder, lock.place)));
+    run.memory
+        .locks
+        .byKey()
+        .forEach((key, lock) ->
+            locks.add(
+                new RunLock(key, lock.held, lock.owner, lock.since, lock.holder, lock.place)));
     return locks;
   }
 

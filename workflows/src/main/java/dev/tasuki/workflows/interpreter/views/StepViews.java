@@ -128,7 +128,7 @@ final class StepViews {
   }
 
   private void addAside(Node node, List<StepView> steps, Fold fold) {
-    StepMemory memory = run.memory.steps.get(node.path);
+    StepMemory memory = run.memory.steps().get(node.path);
     if (memory != null && memory.time.started().isPresent()) {
       steps.add(step(node, label(node)));
     }

@@ -17,7 +17,7 @@ record TouchedObjects(Run run) {
   List<String> names() {
     return Stream.concat(
             run.start.body().parameters().values().stream(),
-            run.tree.inOrder(run.memory.steps, step -> step.time.started().isPresent()).stream()
+            run.tree.inOrder(run.memory.steps(), step -> step.time.started().isPresent()).stream()
                 .flatMap(this::of))
         .flatMap(value -> value instanceof List<?> items ? items.stream() : Stream.of(value))
         .filter(String.class::isInstance)
