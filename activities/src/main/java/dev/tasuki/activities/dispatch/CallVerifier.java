@@ -10,8 +10,7 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.http.HttpRequest;
 import dev.tasuki.catalogue.script.ListHosts;
-import dev.tasuki.catalogue.script.ReadScript;
-import dev.tasuki.catalogue.script.RunScript;
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.ActionPhase;
@@ -29,8 +28,7 @@ import org.slf4j.LoggerFactory;
 /** Verifies a call before its handler gets it, and records a refusal. */
 record CallVerifier(Credentials credentials, Journal journal, FailureMapper failures) {
   private static final Logger LOG = LoggerFactory.getLogger(ActionActivity.class);
-  private static final Set<String> OF_THE_TARGET =
-      Set.of(HttpRequest.NAME, RunScript.NAME, ReadScript.NAME, ListHosts.NAME);
+  private static final Set<String> OF_THE_TARGET = Set.of(HttpRequest.NAME, ListHosts.NAME);
 
   /** No request or heartbeat is sent for a call that fails verification. */
   Proven check(
@@ -96,6 +94,7 @@ record CallVerifier(Credentials credentials, Journal journal, FailureMapper fail
     TargetKind declared = handler.contract().place();
     boolean ofTheTarget =
         OF_THE_TARGET.contains(handler.contract().name())
+            || ScriptRules.applyTo(handler.contract().name())
             || (declared == TargetKind.NONE && ActionActivity.ofTeam(handler));
     return ofTheTarget ? kindOfTarget(call) : declared;
   }

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.trust;
 
 import dev.tasuki.activities.handler.Attempt;
-import dev.tasuki.catalogue.script.ReadScript;
+import dev.tasuki.catalogue.script.PreviewScript;
 import dev.tasuki.catalogue.script.ScriptInput;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
@@ -56,7 +56,7 @@ public final class RunnerAccess {
    */
   public RunnerGrant grant(ScriptInput input, Attempt attempt) {
     RunnerRules rules = new RunnerRules(runner(input.runner(), attempt));
-    RunnerIdentity identity = rules.identity(input.identity(), input instanceof ReadScript.Input);
+    RunnerIdentity identity = rules.identity(input.identity(), input.reads());
     input.host().ifPresent(_ -> rules.checkApplies("host"));
     input.namespace().ifPresent(_ -> rules.checkApplies("namespace"));
     input.workload().ifPresent(_ -> rules.checkApplies("workload"));
@@ -81,15 +81,23 @@ public final class RunnerAccess {
    * Call it before a script or its probe starts. A gate that {@code contain-first} has opened has
    * no approvers, so it does not count.
    *
-   * @throws RunbookException {@code NOT_LISTED} if neither an approver nor the operator allows it
+   * @throws RunbookException {@code NOT_LISTED} if neither an approver nor the operator allows it,
+   *     or for a preview {@code PREVIEW_NEEDS_APPROVAL}
    */
   public void checkApproved(RunnerGrant grant, ScriptInput input, Attempt attempt) {
-    if (attempt.proven().approvers().isEmpty()) {
-      RunnerRules rules = new RunnerRules(grant.runner());
-      if (input instanceof ReadScript.Input) {
+    if (!attempt.proven().approvers().isEmpty()) {
+      return;
+    }
+    RunnerRules rules = new RunnerRules(grant.runner());
+    try {
+      if (input.reads()) {
         rules.checkUngatedRead(grant.identity());
       }
       rules.checkUngated(input.code().digest());
+    } catch (RunbookException e) {
+      throw input instanceof PreviewScript.Input
+          ? new RunbookException(RunbookError.PREVIEW_NEEDS_APPROVAL, e.text(), e)
+          : e;
     }
   }
 

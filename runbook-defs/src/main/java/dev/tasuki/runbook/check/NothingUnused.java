@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.check;
 
+import dev.tasuki.catalogue.script.PreviewScript;
 import dev.tasuki.catalogue.script.ReadScript;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runbook.definition.Cover;
@@ -116,6 +117,7 @@ final class NothingUnused implements Rule {
             && action.head().onFailure() != OnFailure.CONTINUE;
     boolean seals =
         action.evidence().isPresent()
+            || action.action().equals(PreviewScript.NAME)
             || (action.action().equals(ReadScript.NAME) && ScriptRules.returnsFiles(action.with()));
     boolean works = checksExitCode || action.waits() || seals || shown;
     boolean named =

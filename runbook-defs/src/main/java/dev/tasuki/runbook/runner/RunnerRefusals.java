@@ -1,6 +1,6 @@
 package dev.tasuki.runbook.runner;
 
-import dev.tasuki.catalogue.script.ReadScript;
+import dev.tasuki.catalogue.script.PreviewScript;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.configuration.runner.Runner;
@@ -64,9 +64,14 @@ public final class RunnerRefusals {
                           () -> rules.container(workload, call.literal("container")))));
     }
     // A listed digest is of no use to a script that has no identity.
-    if (hasIdentity) {
+    if (hasIdentity && !asksForApproval()) {
       call.ungatedDigest().ifPresent(digest -> check("script", () -> checkUngated(rules, digest)));
     }
+  }
+
+  /** A preview that the runner does not allow without a gate gets a request of its own. */
+  private boolean asksForApproval() {
+    return call.action().equals(PreviewScript.NAME);
   }
 
   private void checkUngated(RunnerRules rules, String digest) {
@@ -84,10 +89,10 @@ public final class RunnerRefusals {
   }
 
   private void checkIdentity(RunnerRules rules) {
-    boolean reads = call.action().equals(ReadScript.NAME);
+    boolean reads = ScriptRules.reads(call.action());
     RunnerIdentity identity = rules.identity(call.literal("identity"), reads);
     checkSecrets(rules, identity);
-    if (reads && !call.gated()) {
+    if (reads && !call.gated() && !asksForApproval()) {
       rules.checkUngatedRead(identity);
     }
   }

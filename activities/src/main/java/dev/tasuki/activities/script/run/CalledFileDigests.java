@@ -6,7 +6,6 @@ import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.script.Reservation;
 import dev.tasuki.activities.script.ScriptPlace;
 import dev.tasuki.catalogue.script.CalledFiles;
-import dev.tasuki.catalogue.script.ReadScript;
 import dev.tasuki.catalogue.script.ScriptInput;
 import dev.tasuki.runs.binding.Binding;
 import dev.tasuki.runs.binding.BoundPart;
@@ -39,9 +38,7 @@ final class CalledFileDigests {
     this.called = CalledFiles.of(input.code(), input.env());
     this.prefix =
         Stream.of(
-                input
-                    .identity()
-                    .or(() -> Optional.of("read").filter(_ -> input instanceof ReadScript.Input)),
+                input.identity().or(() -> Optional.of("read").filter(_ -> input.reads())),
                 input.namespace(),
                 input.workload(),
                 input.pod(),

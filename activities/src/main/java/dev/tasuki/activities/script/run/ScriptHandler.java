@@ -11,7 +11,6 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptInput;
-import dev.tasuki.catalogue.script.ScriptResult;
 import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.protocol.activity.ExecutionReport;
@@ -29,30 +28,29 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Handles {@code script.read} and {@code script.run}. A script is stopped only when its run asks
- * for that: an activity that is cancelled, fenced or shut down leaves it running.
+ * Handles the actions that run a script. A script is stopped only when its run asks for that: an
+ * activity that is cancelled, fenced or shut down leaves it running.
  */
-public final class ScriptHandler<I extends Record & ScriptInput>
-    implements DetachedHandler<I, ScriptResult>, CleaningHandler<I> {
+public final class ScriptHandler<I extends Record & ScriptInput, O>
+    implements DetachedHandler<I, O>, CleaningHandler<I> {
   private static final Duration WATCH = Duration.ofMinutes(1);
 
   /** Scripts that have ended wait this long for the others of a shared activity. */
   private static final Duration SHARED_WATCH = Duration.ofSeconds(2);
 
-  private final ActionContract<I, ScriptResult> contract;
+  private final ActionContract<I, O> contract;
   private final ScriptServices services;
   private final ScriptSlots slots;
   private final PollPauses pauses = new PollPauses();
 
-  ScriptHandler(
-      ActionContract<I, ScriptResult> contract, ScriptServices services, ScriptSlots slots) {
+  ScriptHandler(ActionContract<I, O> contract, ScriptServices services, ScriptSlots slots) {
     this.contract = contract;
     this.services = services;
     this.slots = slots;
   }
 
   @Override
-  public ActionContract<I, ScriptResult> contract() {
+  public ActionContract<I, O> contract() {
     return contract;
   }
 

@@ -4,6 +4,7 @@ import dev.tasuki.activities.handler.ActionHandler;
 import dev.tasuki.activities.script.output.ScriptRecorder;
 import dev.tasuki.activities.script.secret.ScriptSecrets;
 import dev.tasuki.activities.trust.RunnerAccess;
+import dev.tasuki.catalogue.script.PreviewScript;
 import dev.tasuki.catalogue.script.ReadScript;
 import dev.tasuki.catalogue.script.RunScript;
 import java.util.List;
@@ -15,7 +16,7 @@ public record ScriptServices(
     ScriptSecrets secrets,
     ScriptRecorder recorder,
     ScriptFiles files) {
-  /** The handlers of {@code script.read} and {@code script.run}. */
+  /** The handlers of the actions that run a script. */
   public List<ActionHandler<?, ?>> handlers() {
     return handlers(ScriptSlots.WATCHERS);
   }
@@ -24,6 +25,7 @@ public record ScriptServices(
   public List<ActionHandler<?, ?>> handlers(int watchers) {
     ScriptSlots slots = new ScriptSlots(watchers);
     return List.of(
+        new ScriptHandler<>(PreviewScript.CONTRACT, this, slots),
         new ScriptHandler<>(ReadScript.CONTRACT, this, slots),
         new ScriptHandler<>(RunScript.CONTRACT, this, slots));
   }

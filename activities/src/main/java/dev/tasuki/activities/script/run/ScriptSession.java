@@ -13,7 +13,6 @@ import dev.tasuki.activities.script.output.OutputRecording;
 import dev.tasuki.activities.script.secret.SecretMask;
 import dev.tasuki.activities.script.secret.StepSecrets;
 import dev.tasuki.catalogue.answer.CredentialMasking;
-import dev.tasuki.catalogue.script.ReadScript;
 import dev.tasuki.catalogue.script.ScriptInput;
 import dev.tasuki.configuration.runner.JobRunner;
 import dev.tasuki.configuration.runner.LocalRunner;
@@ -102,6 +101,15 @@ final class ScriptSession implements AutoCloseable {
         .written();
   }
 
+  /** Keeps the masked text of a preview as an ordinary file, and returns its reference. */
+  String keepText(ScriptHandle handle, String text) {
+    return services
+        .files()
+        .keep(
+            attempt, handle.place(), "whole", "preview.txt", text.getBytes(StandardCharsets.UTF_8))
+        .written();
+  }
+
   private Charset charset() {
     return grant.runner().place().charset();
   }
@@ -131,7 +139,7 @@ final class ScriptSession implements AutoCloseable {
   }
 
   boolean readsUnderChangingIdentity() {
-    return input instanceof ReadScript.Input && !grant.identity().reads();
+    return input.reads() && !grant.identity().reads();
   }
 
   void checkApproved() {

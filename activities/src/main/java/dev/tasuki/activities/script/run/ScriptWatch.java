@@ -5,7 +5,10 @@ import dev.tasuki.activities.script.ScriptObservation;
 import dev.tasuki.activities.script.ScriptState;
 import dev.tasuki.activities.script.output.OutputFile;
 import dev.tasuki.activities.script.output.OutputRecording;
+import dev.tasuki.activities.script.output.PreviewOutputs;
 import dev.tasuki.activities.script.output.RecordedOutput;
+import dev.tasuki.catalogue.script.Preview;
+import dev.tasuki.catalogue.script.PreviewScript;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptResult;
 import dev.tasuki.protocol.activity.ActionAnswer;
@@ -156,6 +159,13 @@ final class ScriptWatch implements AutoCloseable {
           .filePaths()
           .forEach((name, path) ->
               outputs.put(name, session.keepFile(handle, name, path, recording.secrets())));
+      if (session.input instanceof PreviewScript.Input) {
+        Preview preview =
+            new PreviewOutputs(outputs)
+                .preview(output.stdout(), session.keepText(handle, output.stdout()));
+        return new ExecutionReport.Succeeded(
+            new ActionAnswer(Json.tree(preview), false), missingLog());
+      }
       ScriptResult result =
           new ScriptResult(
               exitCode,

@@ -27,6 +27,8 @@ final class ShellRequests {
 
   private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
+  private static final Pattern OUTPUT = Pattern.compile("[\\w-]+");
+
   /** Linux starts no program with a longer {@code NAME=value}. */
   private static final int LONGEST_VARIABLE = 128 * 1024 - 1;
 
@@ -118,7 +120,7 @@ final class ShellRequests {
     return request(
         "send_piece",
         aboutPiece(reservation, number)
-            .set("_output", checked(VARIABLE, output))
+            .set("_output", checked(OUTPUT, output))
             .set("_path", withoutNul(output, path))
             .set("_most", FileReference.MOST_BYTES));
   }

@@ -38,6 +38,7 @@ final class ScriptedFields {
           Map.entry("kubernetes.netcheck", Masked.texts("results.text")),
           Map.entry("kubernetes.node-logs", Masked.texts("message")),
           Map.entry("kubernetes.run-job", Masked.texts("log.text")),
+          Map.entry("script.preview", Masked.texts("summary", "losses", "text")),
           Map.entry("script.read", Masked.texts("stdout", "stderr")),
           Map.entry("script.run", Masked.texts("stdout", "stderr")),
           Map.entry("sql.probe", Masked.texts("rows", "error")),

@@ -28,6 +28,9 @@ public final class RunScript {
   /** The input that gives a script files. */
   public static final String FILES = "files";
 
+  /** The input that takes the result of {@code script.preview}. */
+  public static final String PREVIEW = "preview";
+
   /** The input that waives the binding of the files that a script calls. */
   public static final String UNBOUND = "unbound";
 
@@ -157,7 +160,12 @@ public final class RunScript {
               example = "The branch is reviewed.")
           @Constant
           @Bounds(min = "1", max = "300")
-          Optional<String> unbound)
+          Optional<String> unbound,
+      @Describe(
+              value =
+                  "The result of a `script.preview`. The approval request shows it, and the script gets its file as `$TASUKI_PREVIEW`.",
+              example = "\"${steps.plan}\"")
+          Optional<Preview> preview)
       implements ScriptInput {
     public Input {
       env = Collections.unmodifiableSortedMap(new TreeMap<>(env));

@@ -7,10 +7,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The inputs of {@code script.read} and {@code script.run}. {@link RunScript.Input} describes them.
- */
-public sealed interface ScriptInput permits ReadScript.Input, RunScript.Input {
+/** The inputs of the actions that run a script. {@link RunScript.Input} describes them. */
+public sealed interface ScriptInput permits PreviewScript.Input, ReadScript.Input, RunScript.Input {
   String runner();
 
   Optional<String> identity();
@@ -43,6 +41,15 @@ public sealed interface ScriptInput permits ReadScript.Input, RunScript.Input {
 
   Optional<String> unbound();
 
+  /** The preview of the change that this script makes. */
+  default Optional<Preview> preview() {
+    return Optional.empty();
+  }
+
+  default boolean reads() {
+    return !(this instanceof RunScript.Input);
+  }
+
   default ScriptCode code() {
     return new ScriptCode(
         script(),
@@ -57,6 +64,10 @@ public sealed interface ScriptInput permits ReadScript.Input, RunScript.Input {
     SortedMap<String, FileReference> given = new TreeMap<>();
     files()
         .forEach((name, value) -> FileReference.parse(value).ifPresent(it -> given.put(name, it)));
+    preview()
+        .flatMap(Preview::file)
+        .flatMap(FileReference::parse)
+        .ifPresent(it -> given.put(Preview.VARIABLE, it));
     return given;
   }
 

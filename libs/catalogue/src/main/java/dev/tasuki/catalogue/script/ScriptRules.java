@@ -39,7 +39,12 @@ public final class ScriptRules {
 
   /** Whether this action runs a script. */
   public static boolean applyTo(String action) {
-    return action.equals(RunScript.NAME) || action.equals(ReadScript.NAME);
+    return action.equals(RunScript.NAME) || reads(action);
+  }
+
+  /** Whether this action runs a script that only reads. */
+  public static boolean reads(String action) {
+    return action.equals(ReadScript.NAME) || action.equals(PreviewScript.NAME);
   }
 
   /** Checks inputs as they are written or as they run. Values of a wrong type are skipped. */

@@ -22,7 +22,13 @@ public final class Quotations {
           "ticket.update");
 
   private static final Map<String, Set<String>> DESCRIPTIONS =
-      Map.of("git.commit", Set.of("subject"), "git.open-pull-request", Set.of("title", "body"));
+      Map.of(
+          "git.commit",
+          Set.of("subject"),
+          "git.open-pull-request",
+          Set.of("title", "body"),
+          "script.run",
+          Set.of("preview"));
 
   private Quotations() {}
 

@@ -1,7 +1,7 @@
 package dev.tasuki.protocol.binding;
 
 import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.catalogue.script.ReadScript;
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.configuration.runner.JobRunner;
 import dev.tasuki.configuration.runner.LocalRunner;
 import dev.tasuki.configuration.runner.PodRunner;
@@ -43,7 +43,7 @@ record RunnerParts(Map<String, Runner> runners) {
         new RunnerRules(runner)
             .identity(
                 Optional.ofNullable(input.get("identity")).map(Object::toString),
-                action.equals(ReadScript.NAME));
+                ScriptRules.reads(action));
     List<BoundPart> parts = new ArrayList<>();
     parts.add(BoundPart.named(RUNNER, runner.name() + "/" + identity.name(), target.name()));
     if (!input.containsKey(HOST)) {

@@ -227,6 +227,10 @@ public enum RunbookError {
       "TSK438",
       REFUSED,
       "The worker lacks the action in the form that the run has pinned; nothing was changed."),
+  PREVIEW_NEEDS_APPROVAL(
+      "TSK441",
+      REFUSED,
+      "The runner allows the script of this preview only with an approval; nothing was run."),
   NOT_LISTED(
       "TSK427",
       REFUSED,

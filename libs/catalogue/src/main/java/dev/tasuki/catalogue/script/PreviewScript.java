@@ -1,0 +1,76 @@
+package dev.tasuki.catalogue.script;
+
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.SameAs;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * {@code script.preview}: runs a script that shows what a change would do. It is allowed and bound
+ * as {@link ReadScript} is, and its outputs are fixed.
+ */
+public final class PreviewScript {
+  public static final String NAME = "script.preview";
+
+  public static final ActionContract<Input, Preview> CONTRACT =
+      ActionContract.read(NAME, Input.class, Preview.class)
+          .summary("Runs a script that shows what a change would do, such as a plan or a diff.")
+          .repeat(RunScript.CONTRACT.repeat())
+          .timing(RunScript.CONTRACT.timing())
+          .integration("a runner that lists the runbook")
+          .approvalRestsOn(RunScript.CONTRACT.approvalFacts())
+          .manual("Run the script on the runner ${input.runner}.")
+          .build();
+
+  /** What the script may write to {@code $TASUKI_OUTPUT}. */
+  private static final Map<String, String> OUTPUTS =
+      Map.of(
+          "summary", "optional string",
+          "added", "optional int",
+          "changed", "optional int",
+          "destroyed", "optional int",
+          "losses", "optional lines",
+          "nothing", "optional bool",
+          "forecast", "optional bool",
+          "file", "optional file",
+          "open-file", "optional file");
+
+  private PreviewScript() {}
+
+  public record Input(
+      @SameAs(RunScript.Input.class) String runner,
+      @SameAs(RunScript.Input.class) Optional<String> identity,
+      @SameAs(RunScript.Input.class) Optional<String> host,
+      @SameAs(RunScript.Input.class) Optional<String> namespace,
+      @SameAs(RunScript.Input.class) Optional<String> workload,
+      @SameAs(RunScript.Input.class) Optional<String> pod,
+      @SameAs(RunScript.Input.class) Optional<String> container,
+      @SameAs(RunScript.Input.class) Optional<String> interpreter,
+      @SameAs(RunScript.Input.class) String script,
+      @SameAs(RunScript.Input.class) Map<String, String> env,
+      @SameAs(RunScript.Input.class) Map<String, String> secrets,
+      @SameAs(RunScript.Input.class) Map<String, String> files,
+      @SameAs(RunScript.Input.class) List<Long> exitCodes,
+      @SameAs(RunScript.Input.class) Optional<String> unbound)
+      implements ScriptInput {
+    public Input {
+      env = Collections.unmodifiableSortedMap(new TreeMap<>(env));
+      secrets = Collections.unmodifiableSortedMap(new TreeMap<>(secrets));
+      files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
+      exitCodes = List.copyOf(exitCodes);
+    }
+
+    @Override
+    public Map<String, String> outputs() {
+      return OUTPUTS;
+    }
+
+    @Override
+    public Optional<String> probe() {
+      return Optional.empty();
+    }
+  }
+}
