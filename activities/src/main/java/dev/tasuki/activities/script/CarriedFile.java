@@ -2,10 +2,18 @@ package dev.tasuki.activities.script;
 
 import dev.tasuki.values.type.FileReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A file that a script gets.
  *
- * @param content is read only when the file is sent, so that one file at a time is in memory
+ * @param reference has the SHA-256 of the content, with which the place compares its copy
+ * @param parts the content in order. Each part is read only when it is sent, so that one at a time
+ *     is in memory
  */
-public record CarriedFile(FileReference reference, Supplier<byte[]> content) {}
+public record CarriedFile(FileReference reference, Iterable<byte[]> parts) {
+  /** A file in one part. */
+  public CarriedFile(FileReference reference, Supplier<byte[]> content) {
+    this(reference, () -> Stream.of(content).map(Supplier::get).iterator());
+  }
+}

@@ -13,7 +13,6 @@ import java.util.TreeMap;
  * @param secrets variables whose values must not appear in a command line, specification or log
  * @param timeLimit after which the place itself stops the script, in case no worker comes back
  * @param files by the variable that gets the file's path
- * @param returnsFiles whether the script gets {@code $TASUKI_FILES}, a folder for such files
  */
 public record ScriptLaunch(
     List<String> interpreter,
@@ -21,8 +20,7 @@ public record ScriptLaunch(
     Map<String, String> variables,
     Map<String, String> secrets,
     Duration timeLimit,
-    Map<String, CarriedFile> files,
-    boolean returnsFiles) {
+    Map<String, CarriedFile> files) {
   public ScriptLaunch {
     interpreter = List.copyOf(interpreter);
     variables = Collections.unmodifiableSortedMap(new TreeMap<>(variables));
@@ -37,7 +35,7 @@ public record ScriptLaunch(
       Map<String, String> variables,
       Map<String, String> secrets,
       Duration timeLimit) {
-    this(interpreter, text, variables, secrets, timeLimit, Map.of(), false);
+    this(interpreter, text, variables, secrets, timeLimit, Map.of());
   }
 
   @Override

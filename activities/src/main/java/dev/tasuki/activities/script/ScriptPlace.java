@@ -6,6 +6,7 @@ import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Where a script runs, under one identity. A place is opened for one activity, and connects when it
@@ -64,12 +65,13 @@ public interface ScriptPlace extends AutoCloseable {
       Reservation reservation, long stdoutOffset, long stderrOffset, Duration wait);
 
   /**
-   * Returns a file that an ended script has named as an output. Each call gives the same content.
+   * Passes on a file of an ended script piece by piece. The pieces are known to be the file only
+   * once the call returns.
    *
    * @throws RunbookException {@code TARGET_INVALID} if it is missing, unreadable or too large, or
    *     the place carries no files
    */
-  default byte[] fetch(Reservation reservation, String output, String path) {
+  default void fetch(Reservation reservation, ReturnedFile file, Consumer<byte[]> pieces) {
     throw new RunbookException(RunbookError.TARGET_INVALID, Text.of("shell.carries-no-files"));
   }
 

@@ -3,9 +3,11 @@ package dev.tasuki.activities.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.handler.SwitchedOff;
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.catalogue.answer.Masks;
+import dev.tasuki.catalogue.masking.PlainSecrets;
 import dev.tasuki.catalogue.script.ReadScript;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptCode;
@@ -267,6 +269,33 @@ final class ScriptHandlerTest {
 
     assertThat(Json.write(follow(call))).contains("script-output.file-secret");
     assertThat(folder.resolve("payloads")).doesNotExist();
+  }
+
+  @Test
+  void aSecretFileMayHoldASecretAndReachesALaterScript() {
+    ActionCall call =
+        start(
+            script(
+                "echo $KEY >$TASUKI_FILES/token; echo token=$TASUKI_FILES/token >>$TASUKI_OUTPUT",
+                Map.of(
+                    "secrets",
+                    Map.of("KEY", "secret:runner/key"),
+                    "outputs",
+                    Map.of("token", "secret file", "more", "optional secret file"))));
+
+    String report = Json.write(follow(call));
+    String file = Json.read(report, JsonNode.class).findValue("token").asText();
+    assertThat(file).startsWith("secret-file:token/13/hmac:");
+    assertThat(Json.write(follow(call))).contains(file);
+    assertThat(Masks.over(file)).isEqualTo(file);
+    assertThat(PlainSecrets.in(file)).isEmpty();
+    assertThat(release(at(call, Execution.Stage.OVER))).isTrue();
+
+    String ordinary = file.replace("secret-file:", "file:").replace("hmac:", "sha256:");
+    assertRefused(
+        RESERVE, script(APPEND, Map.of("files", Map.of("A", ordinary))), RunbookError.NOT_ALLOWED);
+    follow(start(script("cp $A lines; test -d $TASUKI_FILES", Map.of("files", Map.of("A", file)))));
+    assertThat(folder.resolve("lines")).hasContent("Zq7Wx9Kj2Vb5");
   }
 
   @Test

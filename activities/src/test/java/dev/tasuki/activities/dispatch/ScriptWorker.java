@@ -17,6 +17,8 @@ import dev.tasuki.protocol.failover.Replication;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.runs.payload.PayloadFolder;
+import dev.tasuki.runs.signature.HistoryKey;
+import dev.tasuki.runs.signature.HistoryKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -44,8 +46,11 @@ final class ScriptWorker implements AutoCloseable {
 
   ScriptWorker(Path folder, String stateDirectory) {
     credentials.approvers = List.of("hanako");
+    HistoryKey key = new HistoryKey("k1", HistoryKey.newText(), Optional.empty());
     files =
-        new FileStore(Optional.of(new PayloadFolder(folder.resolve("payloads"))), Optional::empty);
+        new FileStore(
+            Optional.of(new PayloadFolder(folder.resolve("payloads"))),
+            () -> Optional.of(new HistoryKeys(key, List.of(key), Optional.empty())));
     String state = folder.resolve(stateDirectory).toString();
     String yaml =
         """

@@ -51,6 +51,10 @@ public record FileDownloads(Api api, Terminal terminal, String run) {
    */
   public void save(List<RunFile> files, Path folder) {
     for (RunFile file : files) {
+      if (file.reference().secret()) {
+        line(Text.of("attachment.secret-not-served", file.name()));
+        continue;
+      }
       byte[] content = api.bytes(path() + "/" + Api.encoded(file.id()));
       FileReference got = FileReference.of(file.name(), content);
       if (!got.equals(file.reference())) {

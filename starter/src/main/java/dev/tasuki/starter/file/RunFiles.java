@@ -65,8 +65,12 @@ public final class RunFiles {
                 RunbookError.RUN_UNKNOWN, Text.of("attachment.unknown", Bounded.line(id, 70))));
   }
 
-  /** The content of a file that {@link #find} has returned. */
+  /** The content of a file that {@link #find} has returned, unless it is secret. */
   public byte[] content(RunFile file) {
+    if (file.reference().secret()) {
+      throw new RunbookException(
+          RunbookError.NOT_ALLOWED, Text.of("attachment.secret-not-served", file.name()));
+    }
     return store.content(file.reference());
   }
 

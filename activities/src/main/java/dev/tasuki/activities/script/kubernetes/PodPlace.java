@@ -5,6 +5,7 @@ import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.Reservation;
+import dev.tasuki.activities.script.ReturnedFile;
 import dev.tasuki.activities.script.ScriptLaunch;
 import dev.tasuki.activities.script.ScriptObservation;
 import dev.tasuki.activities.script.ScriptPlace;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Runs scripts by exec, in a running pod or in the idle pod of a Job. A reservation names one
@@ -103,9 +105,9 @@ public final class PodPlace implements ScriptPlace {
   }
 
   @Override
-  public byte[] fetch(Reservation reservation, String output, String path) {
+  public void fetch(Reservation reservation, ReturnedFile file, Consumer<byte[]> pieces) {
     PodTicket ticket = PodTicket.of(reservation);
-    return inside(ticket.container()).fetch(ticket.inside(), output, path);
+    inside(ticket.container()).fetch(ticket.inside(), file, pieces);
   }
 
   @Override

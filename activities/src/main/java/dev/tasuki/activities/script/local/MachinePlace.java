@@ -2,6 +2,7 @@ package dev.tasuki.activities.script.local;
 
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.Reservation;
+import dev.tasuki.activities.script.ReturnedFile;
 import dev.tasuki.activities.script.ScriptLaunch;
 import dev.tasuki.activities.script.ScriptObservation;
 import dev.tasuki.activities.script.ScriptPlace;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Runs scripts on this machine. Each begins on the step's target, whatever earlier ones have done.
@@ -117,8 +119,8 @@ final class MachinePlace implements ScriptPlace {
   }
 
   @Override
-  public byte[] fetch(Reservation reservation, String output, String path) {
-    return shell.fetch(reservation, output, path);
+  public void fetch(Reservation reservation, ReturnedFile file, Consumer<byte[]> pieces) {
+    shell.fetch(reservation, file, pieces);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.tasuki.activities.script.local;
 import com.google.common.base.Suppliers;
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.Reservation;
+import dev.tasuki.activities.script.ReturnedFile;
 import dev.tasuki.activities.script.ScriptLaunch;
 import dev.tasuki.activities.script.ScriptObservation;
 import dev.tasuki.activities.script.ScriptPlace;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -167,8 +169,8 @@ public final class UserSshPlaces {
     }
 
     @Override
-    public byte[] fetch(Reservation reservation, String output, String path) {
-      return of(reservation).fetch(reservation, output, path);
+    public void fetch(Reservation reservation, ReturnedFile file, Consumer<byte[]> pieces) {
+      of(reservation).fetch(reservation, file, pieces);
     }
 
     @Override

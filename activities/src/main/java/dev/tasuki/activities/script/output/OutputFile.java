@@ -3,7 +3,7 @@ package dev.tasuki.activities.script.output;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import com.google.common.collect.Maps;
+import dev.tasuki.activities.script.ReturnedFile;
 import dev.tasuki.activities.script.secret.SecretMask;
 import dev.tasuki.catalogue.answer.CredentialMasking;
 import dev.tasuki.catalogue.answer.Masks;
@@ -93,14 +93,21 @@ public final class OutputFile {
     return Optional.ofNullable(texts.get(name)).filter(_ -> problems.isEmpty());
   }
 
-  /** The paths of the file outputs that the script has written, by output. */
-  SortedMap<String, String> paths() {
-    return Maps.filterKeys(texts, name -> declared.containsKey(name) && isFile(declared.get(name)));
+  /** The file outputs that the script has written. */
+  List<ReturnedFile> files() {
+    List<ReturnedFile> files = new ArrayList<>();
+    texts.forEach((name, path) -> {
+      DeclaredOutput output = declared.get(name);
+      if (output != null && isFile(output)) {
+        files.add(new ReturnedFile(name, path, output.type() == DeclaredOutput.Type.SECRET_FILE));
+      }
+    });
+    return files;
   }
 
   /**
    * The declared outputs with their types, or else all outputs as strings. It leaves files to the
-   * caller, who has their {@link #paths}.
+   * caller, who has the {@link #files}.
    *
    * @param handOn stores a secret, and returns its reference
    */
@@ -223,7 +230,7 @@ public final class OutputFile {
   }
 
   private static boolean isFile(DeclaredOutput output) {
-    return output.type() == DeclaredOutput.Type.FILE;
+    return output.type().isFile();
   }
 
   private static boolean isSecret(DeclaredOutput output) {

@@ -1,5 +1,6 @@
 package dev.tasuki.activities.script.output;
 
+import dev.tasuki.activities.script.ReturnedFile;
 import dev.tasuki.activities.script.secret.SecretMask;
 import dev.tasuki.catalogue.script.DeclaredOutput;
 import dev.tasuki.runs.output.OutputChannel;
@@ -8,6 +9,7 @@ import dev.tasuki.runs.output.ScriptLog.Withheld;
 import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.altered.Alterations;
 import java.nio.charset.Charset;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -115,9 +117,9 @@ public final class OutputRecording implements AutoCloseable {
     return file.orElseThrow().text(name);
   }
 
-  /** The paths of the file outputs, by output, which {@link #outputs} leaves out. */
-  public SortedMap<String, String> filePaths() {
-    return file.orElseThrow().paths();
+  /** The file outputs, which {@link #outputs} leaves out. */
+  public List<ReturnedFile> files() {
+    return file.orElseThrow().files();
   }
 
   /** The secrets that the script got or has created. */

@@ -2,6 +2,8 @@ package dev.tasuki.activities.script.run;
 
 import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.script.CarriedFile;
+import dev.tasuki.activities.script.ReturnedFile;
+import dev.tasuki.catalogue.script.DeclaredOutput;
 import dev.tasuki.catalogue.script.ScriptInput;
 import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.journal.Journal;
@@ -9,6 +11,7 @@ import dev.tasuki.protocol.journal.RunEntries;
 import dev.tasuki.runs.file.FileHolder;
 import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.runs.file.RunFile;
+import dev.tasuki.runs.file.SecretFiles;
 import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
@@ -19,6 +22,7 @@ import java.time.InstantSource;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Gives scripts the files of their own run, and keeps those that they return as evidence. */
@@ -52,26 +56,63 @@ public final class ScriptFiles {
     if (input.returnsFiles() || !input.givenFiles().isEmpty()) {
       store.checkConfigured();
     }
+    if (input.declaredOutputs().values().stream()
+        .anyMatch(output -> output.type() == DeclaredOutput.Type.SECRET_FILE)) {
+      secretsOf(attempt).checkConfigured();
+    }
     SortedMap<String, CarriedFile> files = new TreeMap<>();
     input
         .givenFiles()
-        .forEach((variable, file) -> {
-          if (!store.isHeldBy(file, FileHolder.startedWith(root(attempt).workflowId()))
-              && !store.isHeldBy(file, returnedIn(attempt))) {
-            throw new RunbookException(
-                RunbookError.NOT_ALLOWED,
-                Text.of("attachment.of-other-run", file.name(), variable));
-          }
-          files.put(variable, new CarriedFile(file, () -> store.content(file)));
-        });
+        .forEach((variable, file) ->
+            files.put(
+                variable,
+                file.secret()
+                    ? secret(variable, file, attempt)
+                    : ordinary(variable, file, attempt)));
     return files;
+  }
+
+  private CarriedFile ordinary(String variable, FileReference file, Attempt attempt) {
+    if (!store.isHeldBy(file, FileHolder.startedWith(root(attempt).workflowId()))
+        && !store.isHeldBy(file, returnedIn(attempt))) {
+      throw new RunbookException(
+          RunbookError.NOT_ALLOWED, Text.of("attachment.of-other-run", file.name(), variable));
+    }
+    return new CarriedFile(file, () -> store.content(file));
+  }
+
+  private CarriedFile secret(String variable, FileReference file, Attempt attempt) {
+    return secretsOf(attempt)
+        .find(file)
+        .map(content -> new CarriedFile(content.plain(), content.parts()))
+        .orElseThrow(() ->
+            new RunbookException(
+                RunbookError.NOT_ALLOWED,
+                Text.of("attachment.secret-gone", file.name(), variable)));
   }
 
   /** Stores what a script has returned. A repeated attempt gets the same reference. */
   FileReference keep(Attempt attempt, String place, String output, String path, byte[] content) {
+    return list(attempt, place, output, store.put(path, content, returnedIn(attempt)));
+  }
+
+  /** The same for a secret file, whose pieces are stored as {@code fetch} passes them on. */
+  FileReference keepSecret(
+      Attempt attempt, String place, ReturnedFile file, Consumer<Consumer<byte[]>> fetch) {
+    SecretFiles.Writer writer = secretsOf(attempt).writer();
+    fetch.accept(writer::add);
+    return list(attempt, place, file.output(), writer.finish(file.path()));
+  }
+
+  private SecretFiles secretsOf(Attempt attempt) {
+    RunReference root = root(attempt);
+    return new SecretFiles(store, root.workflowId(), root.firstRunId());
+  }
+
+  /** Adds a stored file to the list of those that the run has returned, and to the journal. */
+  private FileReference list(Attempt attempt, String place, String output, FileReference file) {
     ActionCall call = attempt.call();
     RunReference run = call.run();
-    FileReference file = store.put(path, content, returnedIn(attempt));
     RunFile listed = RunFile.ofOutput(call.step(), place, output, file);
     store.addReturned(run.workflowId(), run.firstRunId(), listed);
     journal.keep(

@@ -6,6 +6,7 @@ import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.script.CarriedFile;
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.Reservation;
+import dev.tasuki.activities.script.ReturnedFile;
 import dev.tasuki.activities.script.ScriptLaunch;
 import dev.tasuki.activities.script.ScriptPlace;
 import dev.tasuki.activities.script.ScriptState;
@@ -26,6 +27,8 @@ import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
+import dev.tasuki.values.type.FileReference;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -83,22 +86,38 @@ final class ScriptSession implements AutoCloseable {
   }
 
   /** Fetches a file that the script has named as an output, and returns its reference. */
-  String keepFile(ScriptHandle handle, String output, String path, SecretMask secrets) {
+  String keepFile(ScriptHandle handle, ReturnedFile file, SecretMask secrets) {
+    refuseIf(secrets.isIn(file.path().substring(file.path().lastIndexOf('/') + 1)), file);
     return services
         .files()
         .carrying(
             attempt,
-            () -> {
-              byte[] content = place.fetch(handle.reservation(), output, path);
-              // Masking would alter the file.
-              if (secrets.isIn(path.substring(path.lastIndexOf('/') + 1))
-                  || secrets.isIn(new String(content, charset()))) {
-                throw new RunbookException(
-                    RunbookError.TARGET_INVALID, Text.of("script-output.file-secret", output));
-              }
-              return services.files().keep(attempt, handle.place(), output, path, content);
-            })
+            () -> file.secret() ? keepSecret(handle, file) : keepOrdinary(handle, file, secrets))
         .written();
+  }
+
+  private FileReference keepSecret(ScriptHandle handle, ReturnedFile file) {
+    return services
+        .files()
+        .keepSecret(
+            attempt, handle.place(), file, to -> place.fetch(handle.reservation(), file, to));
+  }
+
+  private FileReference keepOrdinary(ScriptHandle handle, ReturnedFile file, SecretMask secrets) {
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    place.fetch(handle.reservation(), file, content::writeBytes);
+    refuseIf(secrets.isIn(content.toString(charset())), file);
+    return services
+        .files()
+        .keep(attempt, handle.place(), file.output(), file.path(), content.toByteArray());
+  }
+
+  /** Masking would alter the file. */
+  private static void refuseIf(boolean showsSecret, ReturnedFile file) {
+    if (showsSecret) {
+      throw new RunbookException(
+          RunbookError.TARGET_INVALID, Text.of("script-output.file-secret", file.output()));
+    }
   }
 
   /** Keeps the masked text of a preview as an ordinary file, and returns its reference. */
@@ -162,13 +181,7 @@ final class ScriptSession implements AutoCloseable {
         .forEach(name -> variables.put(name, ""));
     ScriptLaunch launch =
         new ScriptLaunch(
-            interpreter,
-            text,
-            variables,
-            secrets.values(),
-            timeLimit.plus(GRACE),
-            files,
-            input.returnsFiles());
+            interpreter, text, variables, secrets.values(), timeLimit.plus(GRACE), files);
     // The recording notes which secrets the script begins with, since it may rotate them.
     recording(handle, secrets).close();
     Supplier<ScriptHandle> start =

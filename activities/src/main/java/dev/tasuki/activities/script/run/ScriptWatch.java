@@ -156,9 +156,9 @@ final class ScriptWatch implements AutoCloseable {
     try {
       SortedMap<String, Object> outputs = recording.outputs();
       recording
-          .filePaths()
-          .forEach((name, path) ->
-              outputs.put(name, session.keepFile(handle, name, path, recording.secrets())));
+          .files()
+          .forEach(file ->
+              outputs.put(file.output(), session.keepFile(handle, file, recording.secrets())));
       if (session.input instanceof PreviewScript.Input) {
         Preview preview =
             new PreviewOutputs(outputs)

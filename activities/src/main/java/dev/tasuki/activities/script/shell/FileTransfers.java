@@ -1,12 +1,13 @@
 package dev.tasuki.activities.script.shell;
 
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 import dev.tasuki.activities.script.CarriedFile;
 import dev.tasuki.activities.script.Reservation;
-import dev.tasuki.runs.payload.PayloadStore;
-import dev.tasuki.values.type.FileReference;
-import java.io.ByteArrayOutputStream;
-import java.util.Arrays;
+import dev.tasuki.activities.script.ReturnedFile;
+import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -20,29 +21,44 @@ record FileTransfers(ShellRequests requests, Function<byte[], ShellAnswer> ask) 
   static final int PIECE_BYTES = 512 * 1024;
 
   void send(Reservation reservation, String variable, CarriedFile file) {
-    byte[] content = file.content().get();
-    int pieces = Math.max(1, Math.ceilDiv(content.length, PIECE_BYTES));
-    for (int number = 0; number < pieces; number++) {
-      int from = number * PIECE_BYTES;
-      byte[] piece =
-          Arrays.copyOfRange(content, from, Math.min(content.length, from + PIECE_BYTES));
-      var _ =
-          ask.apply(
-              requests.receivePiece(
-                  reservation, variable, file.reference(), number, piece, number == pieces - 1));
+    ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
+    int number = 0;
+    for (byte[] part : file.parts()) {
+      for (int from = 0; from < part.length; ) {
+        if (!piece.hasRemaining()) {
+          send(reservation, variable, file, number++, piece, false);
+        }
+        int length = Math.min(piece.remaining(), part.length - from);
+        piece.put(part, from, length);
+        from += length;
+      }
     }
+    send(reservation, variable, file, number, piece, true);
   }
 
-  byte[] fetch(Reservation reservation, String output, String path) {
-    ByteArrayOutputStream content = new ByteArrayOutputStream();
-    for (int number = 0; number < FileReference.MOST_BYTES / PIECE_BYTES; number++) {
-      ShellAnswer answer = ask.apply(requests.sendPiece(reservation, output, path, number));
-      content.writeBytes(answer.bytes("piece"));
+  private void send(
+      Reservation to,
+      String variable,
+      CarriedFile file,
+      int number,
+      ByteBuffer piece,
+      boolean last) {
+    byte[] bytes = new byte[piece.position()];
+    piece.get(0, bytes).clear();
+    var _ = ask.apply(requests.receivePiece(to, variable, file.reference(), number, bytes, last));
+  }
+
+  void fetch(Reservation reservation, ReturnedFile file, Consumer<byte[]> pieces) {
+    Hasher whole = Hashing.sha256().newHasher();
+    for (int number = 0; number < file.mostBytes() / PIECE_BYTES; number++) {
+      ShellAnswer answer = ask.apply(requests.sendPiece(reservation, file, number));
+      byte[] piece = answer.bytes("piece");
+      whole.putBytes(piece);
+      pieces.accept(piece);
       Optional<String> digest = answer.value("digest");
       if (digest.isPresent()) {
-        byte[] whole = content.toByteArray();
-        if (PayloadStore.digestOf(whole).equals("sha256:" + digest.get())) {
-          return whole;
+        if (whole.hash().toString().equals(digest.get())) {
+          return;
         }
         break;
       }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.Reservation;
+import dev.tasuki.activities.script.ReturnedFile;
 import dev.tasuki.activities.script.ScriptLaunch;
 import dev.tasuki.activities.script.ScriptObservation;
 import dev.tasuki.activities.script.ScriptPlace;
@@ -18,6 +19,7 @@ import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 
@@ -120,8 +122,8 @@ public final class ShellPlace implements ScriptPlace {
   }
 
   @Override
-  public byte[] fetch(Reservation reservation, String output, String path) {
-    return transfers.fetch(reservation, output, path);
+  public void fetch(Reservation reservation, ReturnedFile file, Consumer<byte[]> pieces) {
+    transfers.fetch(reservation, file, pieces);
   }
 
   @Override
@@ -207,6 +209,9 @@ public final class ShellPlace implements ScriptPlace {
       case "file-uncopied" -> Text.of("shell.file.uncopied", detail(words.getLast()));
       case "file-large" ->
           Text.of("shell.file.large", detail(words.getLast()), FileReference.MOST_MIB);
+      case "secret-large" ->
+          Text.of("shell.file.large", detail(words.getLast()), FileReference.MOST_SECRET_MIB);
+      case "secret-outside" -> Text.of("shell.file.outside", detail(words.getLast()));
       default -> Text.of("shell.no-directory", stateDirectory.orElse("/var/tmp, /tmp, /dev/shm"));
     };
   }

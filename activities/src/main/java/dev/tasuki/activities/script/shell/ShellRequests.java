@@ -4,6 +4,7 @@ import static dev.tasuki.activities.script.shell.ShellProgram.quote;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.activities.script.Reservation;
+import dev.tasuki.activities.script.ReturnedFile;
 import dev.tasuki.activities.script.ScriptLaunch;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
@@ -116,13 +117,14 @@ final class ShellRequests {
             .set("_data", Base64.getEncoder().encodeToString(piece)));
   }
 
-  byte[] sendPiece(Reservation reservation, String output, String path, int number) {
+  byte[] sendPiece(Reservation reservation, ReturnedFile file, int number) {
     return request(
         "send_piece",
         aboutPiece(reservation, number)
-            .set("_output", checked(OUTPUT, output))
-            .set("_path", withoutNul(output, path))
-            .set("_most", FileReference.MOST_BYTES));
+            .set("_output", checked(OUTPUT, file.output()))
+            .set("_path", withoutNul(file.output(), file.path()))
+            .set("_kind", file.secret() ? "secret" : "file")
+            .set("_most", file.mostBytes()));
   }
 
   private ShellProgram aboutPiece(Reservation reservation, int number) {
@@ -142,9 +144,6 @@ final class ShellRequests {
   /** The script's variables are set last, so that they affect nothing but the script. */
   private static String launch(ScriptLaunch script) {
     ShellProgram launch = new ShellProgram(PROCESSES, LAUNCH, MACOS).add("prepare \"$@\"");
-    if (script.returnsFiles()) {
-      launch.add("mkdir \"$1/files\"; export TASUKI_FILES=\"$1/files\"");
-    }
     script
         .files()
         .forEach((name, file) ->

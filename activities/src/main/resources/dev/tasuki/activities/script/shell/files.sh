@@ -26,23 +26,38 @@ receive_piece() {
   read_sum "$_file" && [ "$_sum" = "$_digest" ] || refuse file-differs "$_name"
 }
 
-# The pieces come from a copy, because the original may still be growing.
-copy_once() {
-  [ ! -e "$_file" ] || return 0
+check_returned() {
   [ -x . ] || cd "${HOME:-/}" 2>/dev/null || cd / || return 1
   [ -e "$_path" ] || refuse file-missing "$_output"
   [ -f "$_path" ] && [ -r "$_path" ] || refuse file-unreadable "$_output"
+}
+
+# The pieces come from a copy, because the original may still be growing.
+copy_once() {
+  _file=$_dir/returned-$_output
+  [ ! -e "$_file" ] || return 0
+  check_returned || return 1
   umask 077
   head -c "$((_most + 1))" 2>/dev/null <"$_path" >"$_file.$$" && mv "$_file.$$" "$_file" ||
     refuse file-uncopied "$_output"
 }
 
+# Anywhere else, a secret file would outlive its step. It is large, and so is not copied.
+find_secret() {
+  _file=$_path
+  check_returned || return 1
+  [ "$_number" = 0 ] || return 0
+  _inside=$(cd -P "$_dir" && pwd) && _above=$(cd -P "${_path%/*}" 2>/dev/null && pwd) &&
+    [ ! -L "$_path" ] || refuse secret-outside "$_output"
+  case $_above/ in "$_inside"/*) ;; *) refuse secret-outside "$_output" ;; esac
+}
+
 send_piece() {
   locate || return 1
-  _file=$_dir/returned-$_output
-  copy_once && _size=$(wc -c <"$_file") || return 1
+  if [ "$_kind" = secret ]; then find_secret; else copy_once; fi &&
+    _size=$(wc -c <"$_file") || return 1
   _size=${_size##* }
-  [ "$_size" -le "$_most" ] || refuse file-large "$_output"
+  [ "$_size" -le "$_most" ] || refuse "$_kind-large" "$_output"
   if [ "$(((_number + 1) * _piece))" -ge "$_size" ]; then
     read_sum "$_file" || return 1
     echo "digest $_sum"

@@ -7,6 +7,7 @@ prepare() {
   # In this order, a simultaneous stop either finds this process or is seen by it.
   inspect $$ && true >"$1/leader.$$-$_born" && [ -e "$1/pending" ] || exit 126
   [ "$_session" = $$ ] || true >"$1/session.$_session"
+  mkdir "$1/files"
   umask "$2"
-  export TASUKI_OUTPUT="$1/outputs"
+  export TASUKI_OUTPUT="$1/outputs" TASUKI_FILES="$1/files"
 }

@@ -36,10 +36,16 @@ public record DeclaredOutput(Type type, boolean optional) {
     SECRET,
 
     /** The script writes a file's path, and the result holds the file's reference. */
-    FILE;
+    FILE,
+    /** A file that only the scripts of its run can read, and that is deleted when the run ends. */
+    SECRET_FILE;
 
     public String word() {
-      return name().toLowerCase(Locale.ROOT);
+      return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    public boolean isFile() {
+      return this == FILE || this == SECRET_FILE;
     }
   }
 
@@ -65,7 +71,7 @@ public record DeclaredOutput(Type type, boolean optional) {
     String word = text.strip();
     try {
       return switch (type) {
-        case STRING, SECRET, FILE -> Optional.of(text);
+        case STRING, SECRET, FILE, SECRET_FILE -> Optional.of(text);
         case INT -> Optional.of(Long.parseLong(word));
         case NUMBER ->
             Optional.of(ExactNumbers.real(new BigDecimal(word)))
@@ -93,7 +99,7 @@ public record DeclaredOutput(Type type, boolean optional) {
   ValueType valueType() {
     ValueType value =
         switch (type) {
-          case STRING, FILE -> new ValueType.Text();
+          case STRING, FILE, SECRET_FILE -> new ValueType.Text();
           case INT -> new ValueType.Int();
           case NUMBER -> new ValueType.Real();
           case BOOL -> new ValueType.Bool();

@@ -75,7 +75,7 @@ public final class ScriptRules {
 
   public static boolean returnsFiles(Map<String, ?> with) {
     return DeclaredOutput.allOf(entries(with, "outputs")).values().stream()
-        .anyMatch(output -> output.type() == DeclaredOutput.Type.FILE);
+        .anyMatch(output -> output.type().isFile());
   }
 
   /** Whether two values of an input name the same variables. An absent input names none. */

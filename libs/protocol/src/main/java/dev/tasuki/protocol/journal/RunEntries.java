@@ -108,9 +108,13 @@ public record RunEntries(
    */
   public static JournalEntry file(
       RunFile file, String run, String runbook, String target, Instant now) {
-    String title = Text.of("attachment.evidence", file.name(), file.origin()).english();
+    Text what = file.reference().secret() ? file.reference().inWords() : Text.literal(file.name());
+    String title = Text.of("attachment.evidence", what, file.origin()).english();
     String kind = file.step().isEmpty() ? SignedEntries.REQUEST : "evidence";
-    return JournalEntry.of(kind, now, "", title, Map.of(SEALED, file.digest()))
+    // An evidence bundle has the content of whatever is sealed.
+    Map<String, String> named =
+        file.reference().secret() ? Map.of() : Map.of(SEALED, file.digest());
+    return JournalEntry.of(kind, now, "", title, named)
         .about(run, runbook, target, file.step())
         .once(file.id() + file.digest());
   }

@@ -13,19 +13,27 @@ import java.util.regex.Pattern;
  * What a run holds in place of a file: {@code file:NAME/SIZE/sha256:DIGITS}. Whatever binds this
  * text, such as an approval, binds the content. Knowing it gives no right to read the file.
  *
+ * <p>A secret file is {@code secret-file:NAME/SIZE/hmac:DIGITS}. Its digest is keyed for its run,
+ * so that nobody can test guesses of the content against it.
+ *
  * @param name a {@link #safeName}
  * @param size in bytes
  */
 public record FileReference(String name, long size, String digest) {
   public static final int MOST_MIB = 5;
   public static final int MOST_BYTES = MOST_MIB * 1024 * 1024;
+  public static final int MOST_SECRET_MIB = 100;
+  public static final int MOST_SECRET_BYTES = MOST_SECRET_MIB * 1024 * 1024;
+
+  private static final String KEYED = "hmac:";
 
   /** In code points, so that a name has fewer than 255 bytes. */
   private static final int LONGEST_NAME = 60;
 
   private static final int LONGEST_EXTENSION = 12;
   private static final Pattern WRITTEN =
-      Pattern.compile("file:([^/]{1,120})/(0|[1-9][0-9]{0,8})/(sha256:[0-9a-f]{64})");
+      Pattern.compile(
+          "(?:secret-)?file:([^/]{1,120})/(0|[1-9][0-9]{0,8})/((?:sha256|hmac):[0-9a-f]{64})");
   private static final Pattern UNSAFE =
       Pattern.compile("(?:[^\\p{L}\\p{Mn}\\p{Mc}\\p{N}._-]|[\\u115F\\u1160\\u3164\\uFFA0])+");
 
@@ -40,13 +48,20 @@ public record FileReference(String name, long size, String digest) {
     }
   }
 
+  /** The reference of a secret file. The name may be outside text, or a path. */
+  public static FileReference ofSecret(String name, long size, byte[] keyedDigest) {
+    return new FileReference(safeName(name), size, KEYED + HexFormat.of().formatHex(keyedDigest));
+  }
+
   /** Empty for any value that {@link #written} cannot have given. */
   public static Optional<FileReference> parse(Object value) {
     Matcher parts = WRITTEN.matcher(value instanceof String text ? text : "");
-    return parts.matches() && safeName(parts.group(1)).equals(parts.group(1))
-        ? Optional.of(
-            new FileReference(parts.group(1), Long.parseLong(parts.group(2)), parts.group(3)))
-        : Optional.empty();
+    if (!parts.matches()) {
+      return Optional.empty();
+    }
+    var file =
+        new FileReference(safeName(parts.group(1)), Long.parseLong(parts.group(2)), parts.group(3));
+    return Optional.of(file).filter(_ -> file.written().equals(value));
   }
 
   /**
@@ -71,12 +86,18 @@ public record FileReference(String name, long size, String digest) {
     return Text.of("attachment.too-large", safeName(name), MOST_MIB);
   }
 
+  public boolean secret() {
+    return digest.startsWith(KEYED);
+  }
+
   public String written() {
-    return "file:" + name + "/" + size + "/" + digest;
+    return (secret() ? "secret-file:" : "file:") + name + "/" + size + "/" + digest;
   }
 
   /** Its name, size and digest, for users. */
   public Text inWords() {
-    return Text.of("attachment.described", name, size, digest);
+    return secret()
+        ? Text.of("attachment.described-secret", name, size, digest)
+        : Text.of("attachment.described", name, size, digest);
   }
 }

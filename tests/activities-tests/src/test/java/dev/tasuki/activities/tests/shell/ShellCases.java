@@ -9,6 +9,7 @@ import dev.tasuki.activities.script.CarriedFile;
 import dev.tasuki.activities.script.OutputChunk;
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.Reservation;
+import dev.tasuki.activities.script.ReturnedFile;
 import dev.tasuki.activities.script.ScriptLaunch;
 import dev.tasuki.activities.script.ScriptObservation;
 import dev.tasuki.activities.script.ScriptState;
@@ -22,6 +23,7 @@ import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.FileReference;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -441,9 +443,9 @@ abstract class ShellCases {
         "cp \"$IN\" \"$TASUKI_FILES/a\" && cp \"$TASUKI_FILES/a\" \"it's \\$x\"; echo \"${IN##*/}\"");
 
     assertThat(text(end().stdout())).isEqualTo("注文.bin\n");
-    assertThat(place.fetch(reservation, "out", "it's $x")).isEqualTo(content);
+    assertThat(fetch("it's $x")).isEqualTo(content);
     assertThat(succeeds("echo later >>\"it's \\$x\"")).isTrue();
-    assertThat(place.fetch(reservation, "out", "it's $x")).isEqualTo(content);
+    assertThat(fetch("it's $x")).isEqualTo(content);
   }
 
   @Test
@@ -465,13 +467,23 @@ abstract class ShellCases {
     start("head -c " + (FileReference.MOST_BYTES + 1) + " /dev/zero >large");
     assertThat(end().state()).isEqualTo(ended(0));
 
-    assertFails(() -> place.fetch(reservation, "out", path), RunbookError.TARGET_INVALID, cause);
+    assertFails(() -> fetch(path), RunbookError.TARGET_INVALID, cause);
+  }
+
+  private byte[] fetch(String path) {
+    return fetch(new ReturnedFile("out", path, false));
+  }
+
+  private byte[] fetch(ReturnedFile file) {
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    place.fetch(reservation, file, content::writeBytes);
+    return content.toByteArray();
   }
 
   private void startWith(CarriedFile file, String text) {
     place.start(
         reservation,
-        new ScriptLaunch(List.of("sh"), text, Map.of(), Map.of(), LONG, Map.of("IN", file), true),
+        new ScriptLaunch(List.of("sh"), text, Map.of(), Map.of(), LONG, Map.of("IN", file)),
         () -> {});
   }
 
