@@ -20,7 +20,22 @@ public record ScriptLaunch(
     Map<String, String> variables,
     Map<String, String> secrets,
     Duration timeLimit,
-    Map<String, CarriedFile> files) {
+    Map<String, CarriedFile> files,
+    Role role) {
+  /** What the place does for a script besides running it. */
+  public enum Role {
+    PLAIN,
+
+    /** It keeps the standard output as {@link ReturnedFile#STDOUT}. */
+    PREVIEW,
+
+    /**
+     * Unless the script exits with 0, it counts as running while any process that it started is
+     * left, in whichever session. The next attempt must not overlap with such a process.
+     */
+    PREVIEWED_CHANGE
+  }
+
   public ScriptLaunch {
     interpreter = List.copyOf(interpreter);
     variables = Collections.unmodifiableSortedMap(new TreeMap<>(variables));
@@ -35,7 +50,7 @@ public record ScriptLaunch(
       Map<String, String> variables,
       Map<String, String> secrets,
       Duration timeLimit) {
-    this(interpreter, text, variables, secrets, timeLimit, Map.of());
+    this(interpreter, text, variables, secrets, timeLimit, Map.of(), Role.PLAIN);
   }
 
   @Override

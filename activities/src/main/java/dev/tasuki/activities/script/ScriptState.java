@@ -1,14 +1,23 @@
 package dev.tasuki.activities.script;
 
 import dev.tasuki.values.message.Text;
+import java.util.Optional;
 
 /** What a place knows of a script that it has a reservation for. */
 public sealed interface ScriptState {
   /** The reservation was unused and is now revoked: the script has not begun, and never will. */
   record NeverBegan() implements ScriptState {}
 
-  /** The script, or a process of it whose supervisor is gone, is alive. */
-  record Running() implements ScriptState {}
+  /**
+   * The script, or a process that it has left behind and that is awaited, is alive.
+   *
+   * @param line tells users which processes are awaited, once the script itself is gone
+   */
+  record Running(Optional<Text> line) implements ScriptState {
+    public Running() {
+      this(Optional.empty());
+    }
+  }
 
   /**
    * The script has ended by itself.

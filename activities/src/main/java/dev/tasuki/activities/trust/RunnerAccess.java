@@ -65,7 +65,9 @@ public final class RunnerAccess {
     input
         .secrets()
         .forEach((variable, reference) -> rules.checkSecret(identity, variable, reference));
-    if (!input.files().isEmpty() || input.returnsFiles()) {
+    // Many previews return no file, and those work on every runner.
+    boolean returnsFiles = input.returnsFiles() && !(input instanceof PreviewScript.Input);
+    if (!input.files().isEmpty() || !input.givenFiles().isEmpty() || returnsFiles) {
       rules.checkCarriesFiles();
     }
     Optional<RunnerWorkload> workload = rules.workload(input.namespace(), input.workload());

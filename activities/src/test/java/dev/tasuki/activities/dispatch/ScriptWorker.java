@@ -45,6 +45,10 @@ final class ScriptWorker implements AutoCloseable {
       new PlaceDescription("app-1", "deploy", Map.of("jump", "bastion"));
 
   ScriptWorker(Path folder, String stateDirectory) {
+    this(folder, stateDirectory, false);
+  }
+
+  ScriptWorker(Path folder, String stateDirectory, boolean trustsAuthors) {
     credentials.approvers = List.of("hanako");
     HistoryKey key = new HistoryKey("k1", HistoryKey.newText(), Optional.empty());
     files =
@@ -59,11 +63,12 @@ final class ScriptWorker implements AutoCloseable {
             ssh: { hosts: [app-1], known-hosts: known_hosts, state-directory: "%s" }
             identities:
               deploy: { user: deploy, key: env:DEPLOY }
-              look: { user: look, key: env:LOOK, reads: true }
+              look: { user: look, key: env:LOOK, reads: true, secrets: [key] }
             secrets: { key: env:KEY }
             runbooks: [node-replace]
+            trust-runbook-authors: %s
         """
-            .formatted(state);
+            .formatted(state, trustsAuthors);
     ScriptServices services =
         new ScriptServices(
             new RunnerAccess(HandlersOfYaml.configuration(yaml)),

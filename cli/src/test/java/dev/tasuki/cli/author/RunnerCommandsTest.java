@@ -214,6 +214,18 @@ final class RunnerCommandsTest {
   }
 
   @Test
+  void aPreviewNeedsNoEntryButItsDigestIsPrinted() throws IOException {
+    write(
+        "own/tidy.yaml",
+        TIDY.replaceFirst("script.read", "script.preview")
+            .replace("free.exitCode == 0", "free.nothing"));
+    write("tasuki.yml", SETTINGS.replace(DIGEST, ""));
+
+    assertThat(run("check").out).startsWith("1 runbook, no problems");
+    assertThat(run("permissions", "--format=runners").out).contains(DIGEST + " # tidy/free");
+  }
+
+  @Test
   void execIsGrantedOnlyForChangesInTheRunnersNamespaceAndCluster() {
     JsonNode items =
         Json.read(

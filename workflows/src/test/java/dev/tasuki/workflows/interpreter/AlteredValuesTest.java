@@ -3,6 +3,7 @@ package dev.tasuki.workflows.interpreter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.script.Preview;
 import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.runbook.check.RunbookChecker;
@@ -11,10 +12,13 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.values.altered.Alteration;
 import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.type.FileReference;
 import dev.tasuki.values.yaml.SourceText;
 import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +101,46 @@ final class AlteredValuesTest {
         undoneBy(loop("['a']", restore)),
         undoneBy("{ set: { old: " + TEXT + " } }, { " + script("vars.old") + " }"),
         "{ steps: [" + change("1") + "], finally: [" + restore + "] }");
+  }
+
+  private static World previewed(String inputs) {
+    String whole = FileReference.of(Preview.WHOLE_NAME, new byte[0]).written();
+    Preview preview =
+        new Preview(
+            "",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(1L),
+            List.of("(hidden)"),
+            0,
+            false,
+            false,
+            "pw=***",
+            true,
+            whole,
+            Optional.empty());
+    ActionAnswer answer =
+        new ActionAnswer(Json.tree(preview), false)
+            .withAlterations(Alterations.at(List.of("text"), Alteration.Kind.MASKED));
+    return world(
+            Alterations.NONE,
+            "{ id: plan, action: script.preview, with: { runner: a, script: plan } }",
+            gate(
+                "{ id: put, action: script.run, with: { runner: a, script: put, %s }, undo: { none: It is a test. } }"
+                    .formatted(inputs)))
+        .reports("script.preview", new ExecutionReport.Succeeded(answer))
+        .go();
+  }
+
+  @Test
+  void aMaskedPreviewIsShownAndItsCountsAreUsedButItsTextReachesNoScript() {
+    previewed("preview: \"${steps.plan}\", env: { V: \"${steps.plan.destroyed.orValue(0)}\" }")
+        .approve(World.HANAKO)
+        .ended(RunState.DONE);
+
+    assertThat(previewed("env: { V: \"${steps.plan.text}\" }").view().open().held())
+        .singleElement()
+        .satisfies(held -> assertThat(held.code()).isEqualTo(RunbookError.VALUE_ALTERED.id()));
   }
 
   @ParameterizedTest

@@ -27,7 +27,8 @@ final class MaskedLines {
 
   private static final Pattern WITHIN_LINE = Pattern.compile("[^\\n]+");
 
-  private HeadAndTail pending = new HeadAndTail(HEAD_BYTES, TAIL_BYTES);
+  private final int headBytes;
+  private HeadAndTail pending;
   private Charset encoding = UTF_8;
   private long offset;
   private boolean afterCut;
@@ -41,6 +42,16 @@ final class MaskedLines {
    * @param terminated whether a line break followed it
    */
   record Line(long start, long end, String text, boolean terminated) {}
+
+  MaskedLines() {
+    this(HEAD_BYTES);
+  }
+
+  /** It omits nothing of the first {@code headBytes} that come between two releases. */
+  MaskedLines(int headBytes) {
+    this.headBytes = headBytes;
+    this.pending = new HeadAndTail(headBytes, TAIL_BYTES);
+  }
 
   /** The bytes of a line break must not be part of any other character in it. */
   void decodeAs(Charset other) {
@@ -72,7 +83,7 @@ final class MaskedLines {
    */
   List<Line> release(SecretMask mask, boolean last) {
     HeadAndTail taken = pending;
-    pending = new HeadAndTail(HEAD_BYTES, TAIL_BYTES);
+    pending = new HeadAndTail(headBytes, TAIL_BYTES);
     if (taken.omitted() == 0) {
       return masked(split(taken.head(), last), mask);
     }

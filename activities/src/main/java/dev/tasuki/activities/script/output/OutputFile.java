@@ -44,9 +44,13 @@ public final class OutputFile {
   private final List<Text> problems = new ArrayList<>();
 
   OutputFile(byte[] content, Map<String, DeclaredOutput> declared) {
+    this(content, declared, LARGEST_BYTES);
+  }
+
+  OutputFile(byte[] content, Map<String, DeclaredOutput> declared, int largestBytes) {
     this.declared = declared;
-    if (content.length > LARGEST_BYTES) {
-      problems.add(Text.of("script-output.too-large", LARGEST_BYTES / 1024));
+    if (content.length > largestBytes) {
+      problems.add(Text.of("script-output.too-large", largestBytes / 1024));
       return;
     }
     String text = new String(content, UTF_8);
@@ -93,6 +97,14 @@ public final class OutputFile {
     return Optional.ofNullable(texts.get(name)).filter(_ -> problems.isEmpty());
   }
 
+  /** All outputs as they are written, and not masked. It throws if the file is malformed. */
+  SortedMap<String, String> texts() {
+    if (!problems.isEmpty()) {
+      throw invalid(problems.getFirst());
+    }
+    return texts;
+  }
+
   /** The file outputs that the script has written. */
   List<ReturnedFile> files() {
     List<ReturnedFile> files = new ArrayList<>();
@@ -112,15 +124,13 @@ public final class OutputFile {
    * @param handOn stores a secret, and returns its reference
    */
   SortedMap<String, Object> values(SecretMask mask, Function<String, String> handOn) {
-    if (!problems.isEmpty()) {
-      throw invalid(problems.getFirst());
-    }
+    SortedMap<String, String> written = texts();
     SortedMap<String, Object> values = new TreeMap<>();
     if (declared.isEmpty()) {
-      texts.forEach((name, text) -> values.put(hidden(name, mask), hidden(text, mask)));
+      written.forEach((name, text) -> values.put(hidden(name, mask), hidden(text, mask)));
     }
     declared.forEach((name, output) -> {
-      String text = texts.get(name);
+      String text = written.get(name);
       if (text != null && !isFile(output)) {
         values.put(
             name,
@@ -222,7 +232,7 @@ public final class OutputFile {
   }
 
   /** Later steps refuse to send this mark, so a masked value never replaces a real one. */
-  private static String hidden(String text, SecretMask mask) {
+  static String hidden(String text, SecretMask mask) {
     String rest = mask.over(text, CredentialMasking.MARK);
     return Masks.overField(rest).equals(rest)
         ? rest
@@ -241,7 +251,7 @@ public final class OutputFile {
     return line.endsWith("\r") ? line.substring(0, line.length() - 1) : line;
   }
 
-  private static RunbookException invalid(Text problem) {
+  static RunbookException invalid(Text problem) {
     return new RunbookException(
         RunbookError.TARGET_INVALID, Text.of("script-output.invalid", problem));
   }

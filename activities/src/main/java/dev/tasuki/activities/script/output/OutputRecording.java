@@ -8,6 +8,7 @@ import dev.tasuki.runs.output.ScriptLog;
 import dev.tasuki.runs.output.ScriptLog.Withheld;
 import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.altered.Alterations;
+import dev.tasuki.values.message.Text;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;
@@ -105,6 +106,18 @@ public final class OutputRecording implements AutoCloseable {
    */
   public SortedMap<String, Object> outputs() {
     return file.orElseThrow().values(mask, handOn);
+  }
+
+  /**
+   * After {@link #finish}, reads the outputs of a preview.
+   *
+   * @throws RunbookException {@code TARGET_INVALID} if they are malformed, or cannot be masked
+   */
+  public PreviewReader preview(String outputFile) {
+    if (withheld.isPresent()) {
+      throw OutputFile.invalid(Text.of("script-output.preview.unmasked"));
+    }
+    return new PreviewReader(outputFile, mask);
   }
 
   /** After {@link #finish}, whether the store has refused the log or its end. */

@@ -14,6 +14,8 @@ import dev.tasuki.activities.script.output.OutputRecording;
 import dev.tasuki.activities.script.secret.SecretMask;
 import dev.tasuki.activities.script.secret.StepSecrets;
 import dev.tasuki.catalogue.answer.CredentialMasking;
+import dev.tasuki.catalogue.script.Preview;
+import dev.tasuki.catalogue.script.PreviewScript;
 import dev.tasuki.catalogue.script.ScriptInput;
 import dev.tasuki.configuration.runner.JobRunner;
 import dev.tasuki.configuration.runner.LocalRunner;
@@ -104,12 +106,15 @@ final class ScriptSession implements AutoCloseable {
   }
 
   private FileReference keepOrdinary(ScriptHandle handle, ReturnedFile file, SecretMask secrets) {
+    byte[] content = fetch(handle, file);
+    refuseIf(secrets.isIn(new String(content, charset())), file);
+    return services.files().keep(attempt, handle.place(), file.output(), file.path(), content);
+  }
+
+  byte[] fetch(ScriptHandle handle, ReturnedFile file) {
     ByteArrayOutputStream content = new ByteArrayOutputStream();
     place.fetch(handle.reservation(), file, content::writeBytes);
-    refuseIf(secrets.isIn(content.toString(charset())), file);
-    return services
-        .files()
-        .keep(attempt, handle.place(), file.output(), file.path(), content.toByteArray());
+    return content.toByteArray();
   }
 
   /** Masking would alter the file. */
@@ -121,15 +126,14 @@ final class ScriptSession implements AutoCloseable {
   }
 
   /** Keeps the masked text of a preview as an ordinary file, and returns its reference. */
-  String keepText(ScriptHandle handle, String text) {
+  String keepText(ScriptHandle handle, byte[] text) {
     return services
         .files()
-        .keep(
-            attempt, handle.place(), "whole", "preview.txt", text.getBytes(StandardCharsets.UTF_8))
+        .keep(attempt, handle.place(), "whole", Preview.WHOLE_NAME, text)
         .written();
   }
 
-  private Charset charset() {
+  Charset charset() {
     return grant.runner().place().charset();
   }
 
@@ -181,7 +185,7 @@ final class ScriptSession implements AutoCloseable {
         .forEach(name -> variables.put(name, ""));
     ScriptLaunch launch =
         new ScriptLaunch(
-            interpreter, text, variables, secrets.values(), timeLimit.plus(GRACE), files);
+            interpreter, text, variables, secrets.values(), timeLimit.plus(GRACE), files, role());
     // The recording notes which secrets the script begins with, since it may rotate them.
     recording(handle, secrets).close();
     Supplier<ScriptHandle> start =
@@ -190,6 +194,15 @@ final class ScriptSession implements AutoCloseable {
           return handle;
         };
     var _ = files.isEmpty() ? start.get() : services.files().carrying(attempt, start);
+  }
+
+  private ScriptLaunch.Role role() {
+    if (input instanceof PreviewScript.Input) {
+      return ScriptLaunch.Role.PREVIEW;
+    }
+    return input.preview().isPresent()
+        ? ScriptLaunch.Role.PREVIEWED_CHANGE
+        : ScriptLaunch.Role.PLAIN;
   }
 
   ScriptWatch watch(ScriptHandle handle) {

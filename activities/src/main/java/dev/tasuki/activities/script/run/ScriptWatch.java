@@ -5,9 +5,7 @@ import dev.tasuki.activities.script.ScriptObservation;
 import dev.tasuki.activities.script.ScriptState;
 import dev.tasuki.activities.script.output.OutputFile;
 import dev.tasuki.activities.script.output.OutputRecording;
-import dev.tasuki.activities.script.output.PreviewOutputs;
 import dev.tasuki.activities.script.output.RecordedOutput;
-import dev.tasuki.catalogue.script.Preview;
 import dev.tasuki.catalogue.script.PreviewScript;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptResult;
@@ -25,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +36,7 @@ final class ScriptWatch implements AutoCloseable {
   private final ScriptSession session;
   private final ScriptHandle handle;
   private final OutputRecording recording;
+  private final Optional<PreviewCollector> preview;
   private boolean seenRunning;
   private long stdoutOffset;
   private long stderrOffset;
@@ -45,6 +45,10 @@ final class ScriptWatch implements AutoCloseable {
     this.session = session;
     this.handle = handle;
     this.recording = recording;
+    this.preview =
+        session.input instanceof PreviewScript.Input
+            ? Optional.of(new PreviewCollector(session, handle))
+            : Optional.empty();
   }
 
   /** Polls at least once, and returns when the script no longer runs or the time is up. */
@@ -54,6 +58,7 @@ final class ScriptWatch implements AutoCloseable {
       Duration wait = time.compareTo(POLL) < 0 ? time : POLL;
       ScriptObservation seen =
           session.place.observe(handle.reservation(), stdoutOffset, stderrOffset, wait);
+      preview.ifPresent(it -> it.accept(seen.stdout()));
       stdoutOffset = pass(OutputChannel.STDOUT, stdoutOffset, seen.stdout());
       stderrOffset = pass(OutputChannel.STDERR, stderrOffset, seen.stderr());
       if (!(seen.state() instanceof ScriptState.Running) || System.nanoTime() - end >= 0) {
@@ -96,13 +101,14 @@ final class ScriptWatch implements AutoCloseable {
    */
   ExecutionReport report(ScriptState state, Duration pause) {
     return switch (state) {
-      case ScriptState.Running _ -> new ExecutionReport.Running(pause);
+      case ScriptState.Running running ->
+          new ExecutionReport.Running(pause, Optional.empty(), running.line());
       case ScriptState.NeverBegan _ -> new ExecutionReport.NeverBegan();
       case ScriptState.Ended ended -> {
         boolean listed = session.input.exitCodes().contains((long) ended.exitCode());
         RecordedOutput output = finish(ended, listed);
         yield listed
-            ? result(ended.exitCode(), output)
+            ? result(ended, output)
             : new ExecutionReport.Failed(
                 withLastLines(
                         Text.of("execution.exit-code", handle.place(), ended.exitCode()), output)
@@ -153,38 +159,43 @@ final class ScriptWatch implements AutoCloseable {
 
   /** The result after {@link #finish}, or a failure if the outputs are not as declared. */
   ExecutionReport result(long exitCode, RecordedOutput output) {
+    return reportOf(() -> answer(exitCode, output));
+  }
+
+  private ExecutionReport result(ScriptState.Ended ended, RecordedOutput output) {
+    return preview
+        .map(it -> reportOf(() -> it.answer(ended, recording)))
+        .orElseGet(() -> result(ended.exitCode(), output));
+  }
+
+  private ExecutionReport reportOf(Supplier<ActionAnswer> answer) {
     try {
-      SortedMap<String, Object> outputs = recording.outputs();
-      recording
-          .files()
-          .forEach(file ->
-              outputs.put(file.output(), session.keepFile(handle, file, recording.secrets())));
-      if (session.input instanceof PreviewScript.Input) {
-        Preview preview =
-            new PreviewOutputs(outputs)
-                .preview(output.stdout(), session.keepText(handle, output.stdout()));
-        return new ExecutionReport.Succeeded(
-            new ActionAnswer(Json.tree(preview), false), missingLog());
-      }
-      ScriptResult result =
-          new ScriptResult(
-              exitCode,
-              outputs,
-              output.stdout(),
-              output.stderr(),
-              output.truncated(),
-              output.evidence(),
-              handle.place());
-      return new ExecutionReport.Succeeded(
-          new ActionAnswer(Json.tree(result), session.input instanceof RunScript.Input)
-              .withAlterations(recording.alterations(outputs)),
-          missingLog());
+      return new ExecutionReport.Succeeded(answer.get(), missingLog());
     } catch (RunbookException e) {
       if (e.error() != RunbookError.TARGET_INVALID) {
         throw e;
       }
       return new ExecutionReport.Failed(e.text());
     }
+  }
+
+  private ActionAnswer answer(long exitCode, RecordedOutput output) {
+    SortedMap<String, Object> outputs = recording.outputs();
+    recording
+        .files()
+        .forEach(file ->
+            outputs.put(file.output(), session.keepFile(handle, file, recording.secrets())));
+    ScriptResult result =
+        new ScriptResult(
+            exitCode,
+            outputs,
+            output.stdout(),
+            output.stderr(),
+            output.truncated(),
+            output.evidence(),
+            handle.place());
+    return new ActionAnswer(Json.tree(result), !session.input.reads())
+        .withAlterations(recording.alterations(outputs));
   }
 
   private Optional<Text> missingLog() {

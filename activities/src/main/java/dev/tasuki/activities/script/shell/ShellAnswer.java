@@ -7,6 +7,7 @@ import dev.tasuki.activities.script.ScriptObservation;
 import dev.tasuki.activities.script.ScriptState;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
+import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * What a request has printed: lines of a key and a value, each of which may be followed by lines of
@@ -22,6 +24,7 @@ import java.util.Optional;
 final class ShellAnswer {
   private static final String BEGIN = "tasuki-answer-begins";
   private static final String END = "tasuki-answer-ends";
+  private static final Pattern GROUPS = Pattern.compile("[0-9 ]+");
 
   private record Field(String key, String value, StringBuilder base64) {}
 
@@ -91,7 +94,12 @@ final class ShellAnswer {
   private ScriptState state(Charset encoding) {
     return switch (value("state").orElse("")) {
       case "revoked" -> new ScriptState.NeverBegan();
-      case "running" -> new ScriptState.Running();
+      case "running" ->
+          new ScriptState.Running(
+              value("left")
+                  .map(String::strip)
+                  .filter(GROUPS.asMatchPredicate())
+                  .map(groups -> Text.of("shell.left-behind", ShortText.of(groups, 100))));
       case "ended" -> ended(encoding);
       case "stopped" -> new ScriptState.Stopped();
       case "rebooted" -> new ScriptState.Lost(Text.of("shell.lost.rebooted"));

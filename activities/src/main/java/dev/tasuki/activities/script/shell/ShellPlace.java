@@ -211,6 +211,8 @@ public final class ShellPlace implements ScriptPlace {
           Text.of("shell.file.large", detail(words.getLast()), FileReference.MOST_MIB);
       case "secret-large" ->
           Text.of("shell.file.large", detail(words.getLast()), FileReference.MOST_SECRET_MIB);
+      case "own-large" -> Text.of("shell.own.large", FileReference.MOST_MIB);
+      case "own-unstored" -> Text.of("shell.own.unstored");
       case "secret-outside" -> Text.of("shell.file.outside", detail(words.getLast()));
       default -> Text.of("shell.no-directory", stateDirectory.orElse("/var/tmp, /tmp, /dev/shm"));
     };

@@ -79,6 +79,12 @@ final class ShellRequests {
   byte[] start(Reservation reservation, ScriptLaunch script) {
     ShellProgram supervision =
         about(reservation, PROCESSES, SUPERVISOR, MACOS)
+            .set(
+                "_segment",
+                script.role() == ScriptLaunch.Role.PREVIEW
+                    ? FileReference.MOST_BYTES + 1
+                    : limits.tailBytes())
+            .set("_awaited", script.role() == ScriptLaunch.Role.PREVIEWED_CHANGE ? "yes" : "")
             .set("_limit", script.timeLimit())
             .set("_text", withoutNul("script", script.text()))
             .set("_launch", launch(script))
@@ -118,12 +124,13 @@ final class ShellRequests {
   }
 
   byte[] sendPiece(Reservation reservation, ReturnedFile file, int number) {
+    String kind = file.secret() ? "secret" : "file";
     return request(
         "send_piece",
         aboutPiece(reservation, number)
             .set("_output", checked(OUTPUT, file.output()))
             .set("_path", withoutNul(file.output(), file.path()))
-            .set("_kind", file.secret() ? "secret" : "file")
+            .set("_kind", file.isOwn() ? "own" : kind)
             .set("_most", file.mostBytes()));
   }
 

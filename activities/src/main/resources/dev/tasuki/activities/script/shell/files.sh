@@ -54,6 +54,10 @@ find_secret() {
 
 send_piece() {
   locate || return 1
+  if [ "$_kind" = own ]; then
+    [ -e "$_dir/stdout-whole" ] || refuse own-unstored
+    _path=$_dir/$_path
+  fi
   if [ "$_kind" = secret ]; then find_secret; else copy_once; fi &&
     _size=$(wc -c <"$_file") || return 1
   _size=${_size##* }

@@ -8,6 +8,7 @@ prepare() {
   inspect $$ && true >"$1/leader.$$-$_born" && [ -e "$1/pending" ] || exit 126
   [ "$_session" = $$ ] || true >"$1/session.$_session"
   mkdir "$1/files"
+  [ ! -e "$1/awaited" ] || exec 7<"$1/awaited"
   umask "$2"
   export TASUKI_OUTPUT="$1/outputs" TASUKI_FILES="$1/files"
 }

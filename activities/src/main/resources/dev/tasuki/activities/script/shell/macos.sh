@@ -65,9 +65,10 @@ if [ ! -r /proc/self/stat ]; then
   # Sets _found to what an awk program prints of all processes and their environments.
   search() {
     read_uid
+    _anywhere=$(! is_awaited || echo yes)
     _found=$({ list_processes -A -E -o command= && echo end; } | LC_ALL=C awk \
       -v folder="$_folder" -v uid="$_uid" -v supervisor="${_supervisor%-*}" \
-      -v groups="$_known${_leader%-*} " \
+      -v anywhere="$_anywhere" -v groups="$_known${_leader%-*} " \
       '$0 == "end" { whole = 1; next } $5 ~ /^Z/ { next } END { if (!whole) exit 1 } '"$1") || exit 126
   }
 
@@ -87,12 +88,13 @@ if [ ! -r /proc/self/stat ]; then
 
   # A process is the script's if it descends from one of its groups, or is an orphan
   # with its environment. The leader of another session ends the search for ancestors.
+  # For an awaited script, its environment counts in any session.
   search_groups() {
     search '{ ids[$1]; parent[$1] = $2; group[$1] = $3; leads[$1] = $5 ~ /s/ }
       $4 == uid && $0 ~ ("TASUKI_OUTPUT=.*/" folder "/outputs") { marked[$1] = 1 }
       END { for (id in ids) {
         for (up = id; !(known = index(groups, " " group[up] " ")) && up + 0 > 1 && !leads[up]; ) up = parent[up]
-        if (known || (marked[id] && up + 0 <= 1)) print group[id] (marked[id] ? " marked" : "")
+        if (known || (marked[id] && (anywhere || up + 0 <= 1))) print group[id] (marked[id] ? " marked" : "")
       } }'
     for _each in $_found; do
       if [ "$_each" = marked ]; then

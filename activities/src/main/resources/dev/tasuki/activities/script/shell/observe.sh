@@ -33,7 +33,7 @@ search_supervisor() {
 is_running() {
   [ "$_loss" != rebooted ] || return 1
   if is_alive "$_supervisor"; then return 0; fi
-  if read_marker exit; then return 1; fi
+  if has_ended; then return 1; fi
   # A script whose supervisor was killed just before its launch must not begin later.
   find_leader || mv "$_dir/pending" "$_dir/abandoned" 2>/dev/null
   find_groups && may_be_ours
@@ -79,6 +79,7 @@ observe() {
   find_supervisor
   if ! wait_while "$_wait" is_running; then
     echo 'state running'
+    if is_awaited && [ -n "$_groups" ] && ! is_alive "$_leader"; then echo "left$_groups"; fi
   elif read_marker exit; then
     printf 'state ended\ncode %s\noutputs 0\n' "$_value"
     if [ -f "$_dir/outputs" ] && [ -s "$_dir/outputs" ]; then
@@ -98,7 +99,7 @@ observe() {
 }
 
 is_certainly_over() {
-  if [ "$_loss" = rebooted ] || read_marker exit; then return 0; fi
+  if [ "$_loss" = rebooted ] || has_ended; then return 0; fi
   if is_alive "$_supervisor" || find_groups; then return 1; fi
   if [ -z "$_leader" ]; then
     [ "$_loss" != wiped ]

@@ -19,7 +19,8 @@ inspect() {
 
 # is_alive PID-START
 is_alive() {
-  [ -n "$1" ] && inspect "${1%-*}" && [ "$_born" = "${1#*-}" ]
+  case $1 in '' | reused-*) return 1 ;; esac
+  inspect "${1%-*}" && [ "$_born" = "${1#*-}" ]
 }
 
 # mentions FILE TEXT. The grep of BusyBox does not read past a NUL.
@@ -60,6 +61,16 @@ read_marker() {
   [ -e "$2" ] && _value=${2#"$_dir/$1."}
 }
 
+# Whether all processes of the script are awaited, wherever they are, unless it succeeds.
+is_awaited() {
+  [ -e "$_dir/awaited" ]
+}
+
+# Whether the script has an exit code, and what it has left behind may live on.
+has_ended() {
+  read_marker exit && { [ "$_value" = 0 ] || ! is_awaited; }
+}
+
 # Sets _leader, the script's first process. Without its marker, that is the child
 # of the supervisor that leads a group of its own.
 find_leader() {
@@ -82,21 +93,28 @@ search_leader() {
 }
 
 # Whether the process that was just inspected is the script's. Without setsid, the
-# script shares a session, in which its other groups are known by their ancestors
-# or their environment. They are remembered, since a signal may end the ancestors.
+# script shares a session, and an awaited one may be in any. There, its groups are
+# known by ancestors or marks, and remembered, since a signal may end the ancestors.
 is_member() {
   if [ "$_session" = "${_leader%-*}" ] || [ "$_group" = "${_leader%-*}" ]; then return 0; fi
-  [ -e "$_dir/session.$_session" ] || return 1
+  [ -e "$_dir/session.$_session" ] || is_awaited || return 1
   case $_known in *" $_group "*) return 0 ;; esac
   # What is older than the script cannot descend from it, and need not cost three processes.
   [ "$_born" -ge "${_leader#*-}" ] || return 1
-  (descends) || mentions "$_entry/environ" "/$_folder/outputs" || return 1
+  (descends) || is_marked || return 1
   _known="$_known$_group "
+}
+
+# Some programs clear the environment of their children, and others close descriptors.
+is_marked() {
+  # shellcheck disable=SC3013 # dash, BusyBox and bash all have -ef.
+  [ "$_entry/fd/7" -ef "$_dir/awaited" ] ||
+    { [ -r "$_entry/environ" ] && mentions "$_entry/environ" "/$_folder/outputs"; }
 }
 
 descends() {
   while inspect "$_parent"; do
-    [ "$_group" != "${_leader%-*}" ] || return 0
+    case "$_known${_leader%-*} " in *" $_group "* | *" $_session "*) return 0 ;; esac
   done
   return 1
 }
@@ -106,11 +124,12 @@ descends() {
 find_groups() {
   _groups=' '
   find_leader || return 1
-  if inspect "${_leader%-*}"; then
-    [ "$_born" = "${_leader#*-}" ] || return 1
-    _ours=yes
+  if [ "${_leader%-*}" != reused ] && inspect "${_leader%-*}"; then
+    if [ "$_born" = "${_leader#*-}" ]; then _ours=yes; else _leader=reused-${_leader#*-}; fi
   fi
   search_groups
+  # A process that forks and exits during one search hides its child from it.
+  if [ "$_groups" = ' ' ] && is_awaited; then search_groups; fi
   [ "$_groups" != ' ' ]
 }
 
@@ -119,14 +138,13 @@ search_groups() {
     inspect "${_entry#/proc/}" || continue
     is_member || continue
     case $_groups in *" $_group "*) ;; *) _groups="$_groups$_group " ;; esac
-    if [ -z "$_ours" ] && mentions "$_entry/environ" "/$_folder/outputs"; then
-      _ours=yes
-    fi
+    if [ -z "$_ours" ] && is_marked; then _ours=yes; fi
   done
 }
 
+# The marks of what runs under sudo cannot be read.
 may_be_ours() {
-  [ -n "$_ours" ]
+  [ -n "$_ours" ] || is_awaited
 }
 
 # Fails if there is nothing left that can safely be signalled.
@@ -145,10 +163,10 @@ kill_script() {
 # Ends the script, unless it has just ended by itself.
 terminate() {
   mv "$_dir/pending" "$_dir/stopped" 2>/dev/null
-  if ! read_marker exit && signal_script TERM; then
+  if ! has_ended && signal_script TERM; then
     signal_script CONT
     wait_while "$_grace" find_groups || wait_while 500 kill_script
   fi
 }
 
-_supervisor='' _leader='' _ours='' _known=' ' _nap=0.02
+_supervisor='' _leader='' _ours='' _groups='' _known=' ' _nap=0.02

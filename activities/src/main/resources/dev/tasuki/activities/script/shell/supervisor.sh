@@ -37,7 +37,7 @@ record() {
       break
     fi
     [ "$_size" != "$_before" ] || return 0
-    if [ "$_size" -ge "$_tail" ]; then
+    if [ "$_size" -ge "$_segment" ]; then
       [ "$_previous" = 0 ] || rm -f "$_dir/$1.$_previous"
       _previous=$_offset _offset=$((_offset + _size)) _size=0
     fi
@@ -59,7 +59,7 @@ drain() {
 enforce_time_limit() {
   read_uptime
   _deadline=$((_now + _limit))
-  while is_alive "$_supervisor" || { ! read_marker exit && find_groups; }; do
+  while is_alive "$_supervisor" || { ! has_ended && find_groups; }; do
     read_uptime
     if [ "$_now" -ge "$_deadline" ]; then
       terminate
@@ -69,6 +69,10 @@ enforce_time_limit() {
   done
 }
 
+note_awaited() {
+  [ -z "$_awaited" ] || true >"$_dir/awaited"
+}
+
 claim() {
   read_boot
   inspect $$ || return 1
@@ -76,7 +80,7 @@ claim() {
   _claim=$_dir/claimed.$_supervisor.$_boot
   mv "$_dir/unused" "$_claim" || return 1
   # The claim must be on the disk before the script can have any effect.
-  if ! printf %s "$_text" >"$_dir/script" || ! sync "$_claim" "$_dir"; then
+  if ! printf %s "$_text" >"$_dir/script" || ! note_awaited || ! sync "$_claim" "$_dir"; then
     mv "$_claim" "$_dir/revoked"
     echo failed
     return 1

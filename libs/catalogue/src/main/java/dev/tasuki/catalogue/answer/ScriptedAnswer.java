@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.kubernetes.Events;
 import dev.tasuki.catalogue.kubernetes.ReviewedKinds;
+import dev.tasuki.catalogue.script.PreviewScript;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.values.altered.Alteration;
 import dev.tasuki.values.altered.AlterationLog;
@@ -65,6 +66,13 @@ public record ScriptedAnswer(
         default -> {}
       }
     }
+    if (facts.action().equals(PreviewScript.NAME)) {
+      Optional<Text> failure =
+          ScriptedExecution.preview(answer)
+              .contradiction()
+              .map(why -> Text.of("script-output.invalid", why));
+      return new ScriptedAnswer(Json.tree(answer), refusals.all(), failure);
+    }
     if (ScriptRules.applyTo(facts.action())) {
       ScriptedExecution.adapt(answer, call);
       return new ScriptedAnswer(
@@ -97,6 +105,7 @@ public record ScriptedAnswer(
                   Json.mapper().valueToTree(input), Json.mapper().valueToTree(output));
           case "script.read", "script.run" ->
               Alterations.at(List.of("stdout"), Alteration.Kind.SHORTENED);
+          case "script.preview" -> Alterations.at(List.of("text"), Alteration.Kind.SHORTENED);
           default -> Alterations.NONE;
         });
   }

@@ -3,8 +3,11 @@ package dev.tasuki.catalogue.answer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.catalogue.script.DeclaredOutput;
+import dev.tasuki.catalogue.script.Preview;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.FileReference;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** A test's answer for a script, as the worker would give it. */
@@ -23,13 +26,27 @@ final class ScriptedExecution {
               && !outputs.path(name).asText().startsWith("secret:")) {
             outputs.put(name, "secret:run/" + name);
           }
-          JsonNode given = outputs.path(name);
-          if (type.asText().endsWith(DeclaredOutput.Type.FILE.word())
-              && given.isTextual()
-              && FileReference.parse(given.asText()).isEmpty()) {
-            outputs.put(name, FileReference.of(given.asText(), new byte[0]).written());
+          if (type.asText().endsWith(DeclaredOutput.Type.FILE.word())) {
+            refer(outputs, name);
           }
         });
+  }
+
+  /** The text stands for the whole, and a bare name for an empty file. */
+  static Preview preview(ObjectNode answer) {
+    if (FileReference.parse(answer.path("whole").asText()).isEmpty()) {
+      byte[] text = answer.path("text").asText().getBytes(StandardCharsets.UTF_8);
+      answer.put("whole", FileReference.of(Preview.WHOLE_NAME, text).written());
+    }
+    refer(answer, "file");
+    return Json.convert(answer, Preview.class);
+  }
+
+  private static void refer(ObjectNode fields, String name) {
+    JsonNode given = fields.path(name);
+    if (given.isTextual() && FileReference.parse(given.asText()).isEmpty()) {
+      fields.put(name, FileReference.of(given.asText(), new byte[0]).written());
+    }
   }
 
   static Optional<Text> failure(JsonNode answer, JsonNode call) {

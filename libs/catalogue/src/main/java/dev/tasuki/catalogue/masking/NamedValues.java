@@ -55,6 +55,15 @@ public final class NamedValues {
       Pattern.compile(
           "(?i)yes|no|true|false|null|nil|<nil>|none|undefined|empty|unset|<|[\\[{(]?[]})]?|[|>]-?|\\{[\\w\"].*");
 
+  /** What a plan prints in place of a value. */
+  private static final Pattern IN_PLAN =
+      Pattern.compile(
+          "\\((?:sensitive(?: value)?|known after apply|write-only attribute)\\)(?!\\S| -> \")");
+
+  /** The second value in {@code token = "old" -> "new"}. */
+  private static final Pattern NEW_VALUE =
+      Pattern.compile("\" -> \"(?<secret>(?:[^\"\\\\\\n]|\\\\.)*+)");
+
   /** The words with which the next part of an error begins, as in "cannot fetch token: timeout". */
   private static final Pattern PROSE =
       Pattern.compile(
@@ -147,7 +156,7 @@ public final class NamedValues {
     String text = spans.text();
     String name = pair.group("name").toLowerCase(Locale.ROOT);
     Matcher value = VALUE.matcher(text).region(pair.end(), text.length());
-    if (!value.lookingAt()) {
+    if (!value.lookingAt() || IN_PLAN.matcher(text).region(pair.end(), text.length()).lookingAt()) {
       return pair.end();
     }
     String form =
@@ -170,6 +179,10 @@ public final class NamedValues {
     }
     if (!form.equals("bare")) {
       spans.add(start, value.end(form));
+      Matcher next = NEW_VALUE.matcher(text).region(value.end(form), text.length());
+      if (next.lookingAt()) {
+        spans.add(next.start("secret"), next.end());
+      }
       return value.end(form);
     }
     int end = withoutClosingBrackets(text, start, value.end(form));

@@ -3,8 +3,10 @@ package dev.tasuki.catalogue.script;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.TypeName;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The result of {@code script.preview}, and the input {@code preview} of {@code script.run}. Its
@@ -63,7 +65,25 @@ public record Preview(
   /** The variable in which {@code script.run} gets the path of {@link #file}. */
   public static final String VARIABLE = "TASUKI_PREVIEW";
 
+  /** The name of the file {@link #whole}. */
+  public static final String WHOLE_NAME = "preview.txt";
+
   public Preview {
     losses = List.copyOf(losses);
+  }
+
+  /** Why nobody could rely on this preview; empty if its statements agree. */
+  public Optional<Text> contradiction() {
+    if (nothing
+        && (!losses.isEmpty()
+            || Stream.of(added, changed, destroyed)
+                .flatMap(Optional::stream)
+                .anyMatch(it -> it != 0))) {
+      return Optional.of(Text.of("script-output.preview.something"));
+    }
+    if (!losses.isEmpty() && destroyed.equals(Optional.of(0L))) {
+      return Optional.of(Text.of("script-output.preview.losses"));
+    }
+    return Optional.empty();
   }
 }

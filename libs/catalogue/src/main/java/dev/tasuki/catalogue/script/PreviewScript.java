@@ -25,18 +25,9 @@ public final class PreviewScript {
           .manual("Run the script on the runner ${input.runner}.")
           .build();
 
-  /** What the script may write to {@code $TASUKI_OUTPUT}. */
-  private static final Map<String, String> OUTPUTS =
-      Map.of(
-          "summary", "optional string",
-          "added", "optional int",
-          "changed", "optional int",
-          "destroyed", "optional int",
-          "losses", "optional lines",
-          "nothing", "optional bool",
-          "forecast", "optional bool",
-          "file", "optional file",
-          "open-file", "optional file");
+  /** Its other outputs are fields of {@link Preview}. */
+  private static final Map<String, String> FILE_OUTPUTS =
+      Map.of("file", "optional secret file", "open-file", "optional file");
 
   private PreviewScript() {}
 
@@ -65,7 +56,7 @@ public final class PreviewScript {
 
     @Override
     public Map<String, String> outputs() {
-      return OUTPUTS;
+      return FILE_OUTPUTS;
     }
 
     @Override

@@ -44,6 +44,18 @@ final class ScriptedAnswerTest {
   }
 
   @Test
+  void aPreviewIsGivenBrieflyAndFailsIfItContradictsItself() {
+    JsonNode preview =
+        accepted("script.preview", "{}", "{'destroyed':1,'text':'- db','file':'plan'}");
+
+    assertThat(preview.path("whole").asText()).startsWith("file:preview.txt/4/");
+    assertThat(preview.path("file").asText()).contains("file:plan/0/");
+    assertThat(preview.hasNonNull("added")).isFalse();
+    assertThat(answer("script.preview", "{}", "{'destroyed':1,'nothing':true}").failure())
+        .isPresent();
+  }
+
+  @Test
   void managedFieldsAreRefusedWithWhatStandsInTheirPlace() {
     assertThat(refusal("kubernetes.list", POLICY, "{'items':[{'metadata':{'managedFields':[]}}]}"))
         .isEqualTo(

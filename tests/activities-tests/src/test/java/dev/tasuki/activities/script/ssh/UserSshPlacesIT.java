@@ -127,6 +127,39 @@ final class UserSshPlacesIT {
   }
 
   @Test
+  void aPreviewedChangeWithoutItsSupervisorRunsUntilItsDaemonIsStopped() {
+    ScriptPlace place = open("app", true);
+    Reservation reservation = place.reserve("apply", LONG);
+    String script =
+        "cd $TASUKI_FILES; mkfifo up; setsid sh -c 'echo >up; exec sleep 120' & read x <up; kill -KILL $PPID $$";
+    place.start(
+        reservation,
+        new ScriptLaunch(
+            List.of("sh"),
+            script,
+            Map.of(),
+            Map.of(),
+            LONG,
+            Map.of(),
+            ScriptLaunch.Role.PREVIEWED_CHANGE),
+        () -> {});
+
+    assertThat(
+            Await.until(
+                LONG,
+                () ->
+                    place.observe(reservation, 0, 0, Duration.ZERO).state()
+                            instanceof ScriptState.Running running
+                        && running.line().isPresent()))
+        .isTrue();
+
+    assertThat(place.stop(reservation)).isTrue();
+    assertThat(place.observe(reservation, 0, 0, LONG).state())
+        .isNotInstanceOf(ScriptState.Running.class);
+    place.cleanUp(reservation);
+  }
+
+  @Test
   void anIdentityFileAndAUserBeforeTheHostAreUsed() throws IOException {
     configure("Match host app user look\n IdentityFile " + hosts.key("look"));
 

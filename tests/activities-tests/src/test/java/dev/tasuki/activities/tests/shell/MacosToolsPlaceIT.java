@@ -31,6 +31,11 @@ class MacosToolsPlaceIT extends ShellCases {
   }
 
   @Override
+  boolean seesDescriptors() {
+    return false;
+  }
+
+  @Override
   byte[] delivered(byte[] request) {
     return new String(request, ISO_8859_1).replace("/proc/", "/none/").getBytes(ISO_8859_1);
   }

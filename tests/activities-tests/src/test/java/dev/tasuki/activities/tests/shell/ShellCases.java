@@ -54,6 +54,8 @@ abstract class ShellCases {
       "it's \"x\" \\ \\n %s\n$(touch ran) `touch ran` ${HOME} '\\'' 障害対応 \u0001\r\n} }\n\n";
   static final String WAITS =
       "echo $$ >script.pid; echo $PPID >supervisor.pid; echo ready; read x <gate\n";
+  private static final String DAEMON =
+      "/usr/bin/setsid /bin/sh -c 'echo $$ >child.pid; echo >begun; read x <gate' >/dev/null 2>&1 & ";
   private static final String FOLDER = "state/tasuki-*/step.*";
 
   @TempDir Path home;
@@ -67,6 +69,10 @@ abstract class ShellCases {
 
   abstract long floodBytes();
 
+  boolean seesDescriptors() {
+    return true;
+  }
+
   /** A request as the shell gets it. */
   byte[] delivered(byte[] request) {
     return request;
@@ -74,7 +80,7 @@ abstract class ShellCases {
 
   @BeforeEach
   void reserve() {
-    assumeTrue(succeeds("mkfifo gate && mkdir bin && { " + installation() + "; } >path"));
+    assumeTrue(succeeds("mkfifo gate begun && mkdir bin && { " + installation() + "; } >path"));
     place = place(shell(""));
     reservation = place.reserve("step", LONG);
   }
@@ -245,6 +251,15 @@ abstract class ShellCases {
   }
 
   @Test
+  void ofAPreviewTheWholeOutputIsKept() {
+    start("seq 250000", ScriptLaunch.Role.PREVIEW, LONG);
+
+    assertThat(end().state()).isEqualTo(ended(0));
+    assertThat(new String(fetch(ReturnedFile.STDOUT), UTF_8).lines().toList())
+        .isEqualTo(IntStream.rangeClosed(1, 250_000).mapToObj(Integer::toString).toList());
+  }
+
+  @Test
   void anInterimReportOfDdDoesNotEndTheRecording() {
     sh(
         """
@@ -336,6 +351,66 @@ abstract class ShellCases {
     assertThat(isAlive("child")).isFalse();
   }
 
+  @ParameterizedTest
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs setsid")
+  @ValueSource(strings = {"exit 1", "kill -KILL $PPID $$"})
+  void aPreviewedChangeThatFailsOrIsLostRunsWhileItsDaemonDoes(String end) {
+    startDaemon("", end);
+
+    assertThat(now().state())
+        .isEqualTo(
+            new ScriptState.Running(
+                Optional.of(Text.of("shell.left-behind", sh("cat child.pid")))));
+    sh("echo >gate");
+    assertThat(end().state())
+        .isEqualTo(
+            end.equals("exit 1") ? ended(1) : new ScriptState.Lost(Text.of("shell.lost.killed")));
+  }
+
+  @ParameterizedTest
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs setsid")
+  @ValueSource(strings = {"env -i", "7<&-"})
+  void stoppingEndsTheDaemonOfAFailedChangeByEitherMark(String without) {
+    assumeTrue(seesDescriptors() || !without.equals("env -i"));
+    startDaemon(without, "exit 1");
+
+    assertThat(place.stop(reservation)).isTrue();
+    assertThat(isAlive("child")).isFalse();
+    assertThat(end().state()).isEqualTo(ended(1));
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs setsid")
+  void theTimeLimitEndsTheDaemonOfAFailedChange() {
+    start(
+        DAEMON + "read x <begun; exit 1",
+        ScriptLaunch.Role.PREVIEWED_CHANGE,
+        Duration.ofSeconds(1));
+
+    assertThat(end().state()).isIn(ended(1), new ScriptState.Stopped());
+    assertThat(isAlive("child")).isFalse();
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs setsid")
+  void aPreviewedChangeThatSucceedsLeavesItsDaemonAlone() {
+    startDaemon("", "exit 0");
+
+    assertThat(now().state()).isEqualTo(ended(0));
+    assertThat(place.stop(reservation)).isTrue();
+    assertThat(isAlive("child")).isTrue();
+    sh("echo >gate");
+  }
+
+  /** Returns once the script and its supervisor are gone. */
+  private void startDaemon(String prefix, String end) {
+    start(
+        "echo $PPID >supervisor.pid; " + prefix + " " + DAEMON + "read x <begun; " + end,
+        ScriptLaunch.Role.PREVIEWED_CHANGE,
+        LONG);
+    await(() -> succeeds("[ -s child.pid ]") && !isAlive("supervisor"));
+  }
+
   @Test
   void aProcessWithAReusedIdIsNeitherAwaitedNorSignalled() {
     start(WAITS);
@@ -384,6 +459,7 @@ abstract class ShellCases {
     ScriptObservation seen = end();
     assertThat(seen.state()).isEqualTo(ended(7));
     assertThat(text(seen.stdout())).contains("could not store");
+    assertFails(() -> fetch(ReturnedFile.STDOUT), RunbookError.TARGET_INVALID, "free space");
   }
 
   @Test
@@ -483,7 +559,14 @@ abstract class ShellCases {
   private void startWith(CarriedFile file, String text) {
     place.start(
         reservation,
-        new ScriptLaunch(List.of("sh"), text, Map.of(), Map.of(), LONG, Map.of("IN", file)),
+        new ScriptLaunch(
+            List.of("sh"),
+            text,
+            Map.of(),
+            Map.of(),
+            LONG,
+            Map.of("IN", file),
+            ScriptLaunch.Role.PLAIN),
         () -> {});
   }
 
@@ -526,6 +609,13 @@ abstract class ShellCases {
 
   void start(String text) {
     place.start(reservation, launch(text, LONG), () -> {});
+  }
+
+  private void start(String text, ScriptLaunch.Role role, Duration limit) {
+    place.start(
+        reservation,
+        new ScriptLaunch(List.of("sh"), text, Map.of(), Map.of(), limit, Map.of(), role),
+        () -> {});
   }
 
   ScriptObservation now() {
