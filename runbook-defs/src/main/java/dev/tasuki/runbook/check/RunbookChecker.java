@@ -24,6 +24,7 @@ import dev.tasuki.runbook.check.safety.GuardsOnlyRead;
 import dev.tasuki.runbook.check.safety.LockAroundDisruption;
 import dev.tasuki.runbook.check.safety.PhasesKeepPromise;
 import dev.tasuki.runbook.check.safety.PremiseSaid;
+import dev.tasuki.runbook.check.safety.PreviewsFit;
 import dev.tasuki.runbook.check.safety.RiskOnlyRaised;
 import dev.tasuki.runbook.check.safety.UndoKnown;
 import dev.tasuki.runbook.check.safety.VerifyAfterDisruption;
@@ -56,6 +57,7 @@ public final class RunbookChecker {
           inRunbooks(new EvidenceBeforeIrreversible()),
           everywhere(new RiskOnlyRaised()),
           inRunbooks(new GateTargetsKnown()),
+          everywhere(new PreviewsFit()),
           everywhere(new UndoKnown()),
           inRunbooks(new VerifyAfterDisruption()),
           inRunbooks(new TriggersFill()),

@@ -93,6 +93,7 @@ public final class PlacedStep {
   public boolean mayNotRun() {
     Step.Head head = step.head();
     return head.when().isPresent()
+        || PreviewLinks.hasPreview(step)
         || head.onFailure() == OnFailure.CONTINUE
         || step.gate().filter(gate -> gate.onDenied() == OnDenied.CONTINUE).isPresent()
         || (step instanceof Step.Composite group && group.onTimeout() == OnTimeout.CONTINUE);

@@ -49,6 +49,13 @@ final class StepSchema {
     properties.put(
         ShortForms.SUCCEEDS_WITHIN,
         duration("Repeats a script.read until it exits with 0, for at most this long."));
+    properties.put(
+        RunScript.PREVIEW,
+        schema(
+            "description",
+            "A script that shows what this script.run would do: its text, or the inputs of script.preview.",
+            "type",
+            List.of("string", "object")));
     Map<String, Object> repeats =
         schema("anyOf", List.of(required("until"), required(ShortForms.SUCCEEDS_WITHIN)));
     List.of("every", "stable", "within", "status", "give-up", "retry-from")

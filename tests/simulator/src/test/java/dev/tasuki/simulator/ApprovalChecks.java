@@ -18,6 +18,7 @@ record ApprovalChecks(Scene scene) {
     if (scene.plan.written(request.step()).gated().isEmpty()) {
       return;
     }
+    checkPreviewIsCurrent(request, call);
     boolean cleanup = scene.plan.isCleanup(request.step());
     List<Statements.Approval> fitting =
         scene.statements.approvals.stream()
@@ -25,15 +26,38 @@ record ApprovalChecks(Scene scene) {
             .filter(
                 it -> cleanup ? showsCleanup(it.request(), request) : shows(it.request(), request))
             .filter(it -> binds(it.request(), request, call))
+            .filter(it -> cleanup || showsPreview(it.request(), call))
             .filter(it -> cleanup || !scene.worker.departed.contains(it.by()))
             .toList();
     Invariant.APPROVED.require(
         fitting.stream().map(Statements.Approval::by).distinct().count()
                 >= SimulatedWorker.quorum(call.run().runbook())
             || (scene.standing.filter(it -> it.covers(request, call)).isPresent()
+                && summary(call.input()).orElse("0").equals("0")
                 && isAsGranted(request, call)),
         "too few approvers were shown this change",
         request);
+  }
+
+  /** The summary of a preview counts the effects that its change had when it was made. */
+  private void checkPreviewIsCurrent(Effect.Request request, ActionCall call) {
+    String effects = String.valueOf(scene.targets.of(request.step()).count());
+    Invariant.APPROVED.require(
+        summary(call.input()).orElse(effects).equals(effects),
+        "a script ran with a preview from before its last effect",
+        request);
+  }
+
+  private static boolean showsPreview(OpenApproval approval, ActionCall call) {
+    return approval.steps().stream()
+        .anyMatch(it ->
+            it.path().equals(call.step()) && summary(it.input()).equals(summary(call.input())));
+  }
+
+  private static Optional<String> summary(Map<String, Object> input) {
+    return input.get(RunScript.PREVIEW) instanceof Map<?, ?> preview
+        ? Optional.of(String.valueOf(preview.get("summary")))
+        : Optional.empty();
   }
 
   private void checkUndoGoesToItsChange(Effect.Request undo) {

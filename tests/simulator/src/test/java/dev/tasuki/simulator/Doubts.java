@@ -3,6 +3,7 @@ package dev.tasuki.simulator;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
 import dev.tasuki.catalogue.Repeat;
+import dev.tasuki.catalogue.script.PreviewScript;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.protocol.activity.ActionCall;
@@ -89,7 +90,11 @@ final class Doubts {
   }
 
   private void answered(RunOrder.Call call, Object answer) {
-    if (answer instanceof ExecutionReport.Lost && call.activity().startsWith(RunScript.NAME)) {
+    if (answer instanceof ExecutionReport.Succeeded
+        && call.activity().startsWith(PreviewScript.NAME)) {
+      until.remove(step(call).replaceAll("Preview$", ""));
+    } else if (answer instanceof ExecutionReport.Lost
+        && call.activity().startsWith(RunScript.NAME)) {
       until.put(step(call), Instant.MAX);
     } else if (answer instanceof ActionAnswer
         || answer instanceof ProbeAnswer.Happened

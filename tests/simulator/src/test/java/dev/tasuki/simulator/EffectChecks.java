@@ -3,6 +3,7 @@ package dev.tasuki.simulator;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.outline.PreviewLinks;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -83,7 +84,9 @@ final class EffectChecks implements Scene.Observer {
   private void checkOnce(Effect effect) {
     Effect.Request request = effect.request;
     Optional<StepId> change = effect.step().undoes();
-    if (request.value().equals("by hand")
+    // ApprovalChecks requires a new preview and a new approval for each effect of such a script.
+    if (PreviewLinks.hasPreview(scene.plan.written(effect.step()).step())
+        || request.value().equals("by hand")
         || change.filter(scene.statements.askedForValues::contains).isPresent()) {
       return;
     }

@@ -144,6 +144,7 @@ final class Hosts {
                 request, () -> unused.get().ifPresent(it -> change(it, request, delivery, launch)));
         case "check" ->
             unused.get().ifPresent(it -> it.state = Optional.of(probe(request, delivery)));
+        case "preview" -> unused.get().ifPresent(it -> it.state = Optional.of(preview(request)));
         default ->
             unused
                 .get()
@@ -169,6 +170,16 @@ final class Hosts {
               : SimulatedClock.LATENCY;
       scene.clock.after(takes, () -> script.end(end));
       scene.clock.after(launch.timeLimit(), () -> script.end(new ScriptState.Stopped()));
+    }
+
+    /** Its summary says how often the change has acted, so that an outdated preview shows. */
+    private ScriptState preview(Effect.Request request) {
+      StepId step = request.step();
+      List<Effect> found =
+          scene.targets.of(new StepId(step.run(), step.path().replaceAll("Preview$", ""))).toList();
+      boolean done = found.stream().anyMatch(it -> it.whole);
+      return new ScriptState.Ended(
+          0, "summary=%d\nnothing=%b\ndestroyed=0".formatted(found.size(), done), false);
     }
 
     /** A probe that may fail, but never states anything wrong. */

@@ -64,6 +64,9 @@ final class RandomRunbooks {
       if (seed % 3 == 0) {
         writer.addDiagnoses();
       }
+      if (seed % 4 == 1) {
+        writer.addPreviews();
+      }
       if (seed % 90 >= 80) {
         writer.spoilLists();
       }
@@ -150,6 +153,15 @@ final class RandomRunbooks {
       if (chance(70)) {
         String list = any("['a'].filter(it, it == run.id)", EQUAL_ITEMS);
         ((ObjectNode) each).put("in", inCleanups.contains(each) ? EQUAL_ITEMS : list);
+      }
+    }
+  }
+
+  /** Gives previews to scripts with a gate. The runner allows only "preview" without approval. */
+  private void addPreviews() {
+    for (JsonNode step : files.findParents("undo")) {
+      if (step.has("gate") && step.path("action").asText().equals("script.run") && chance(80)) {
+        ((ObjectNode) step).put("preview", any("preview", "preview", "preview closely"));
       }
     }
   }

@@ -47,6 +47,8 @@ import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.protocol.standing.StandingClaim;
 import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.binding.FleetFiles;
+import dev.tasuki.runs.file.FileStore;
+import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.payload.PayloadMemory;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.start.RunReference;
@@ -61,6 +63,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -84,6 +87,16 @@ final class SimulatedWorker {
   static final Duration APPROVAL_LASTS = Duration.ofMinutes(20);
 
   private static final List<TasukiConfiguration> SITES = List.of(runners(1), runners(2));
+
+  /** It gets only the empty texts of previews, so all stories can share it. */
+  private static final ScriptFiles FILES =
+      new ScriptFiles(
+          new FileStore(
+              Optional.of(new PayloadFolder(Path.of("target/previews").toAbsolutePath())),
+              Optional::empty),
+          Journal.NONE,
+          InstantSource.system());
+
   private static final ScriptSecrets NO_SECRETS =
       new ScriptSecrets(
           Secrets.of(Map.of()),
@@ -319,7 +332,7 @@ final class SimulatedWorker {
                 places,
                 NO_SECRETS,
                 ScriptRecorder.NONE,
-                ScriptFiles.NONE)
+                FILES)
             .handlers(0));
     Trust trust =
         new Trust(
@@ -395,11 +408,14 @@ final class SimulatedWorker {
               look: { user: look, key: env:LOOK, reads: true }
             runbooks: [first, second, child]
             targets: [prod, other]
-            ungated: ["%s"]
+            ungated: ["%s", "%s"]
         """
             .formatted(
                 site,
                 new ScriptCode("look", Optional.empty(), Optional.empty(), List.of(), List.of())
+                    .digest(),
+                new ScriptCode(
+                        "preview", Optional.empty(), Optional.empty(), List.of("VALUE"), List.of())
                     .digest());
     try {
       Path file = Files.writeString(Files.createTempFile("tasuki", ".yml"), yaml);

@@ -78,8 +78,14 @@ public final class ScriptRules {
         .anyMatch(output -> output.type().isFile());
   }
 
-  /** Whether two values of an input name the same variables. An absent input names none. */
+  /**
+   * Whether two values of an input name the same variables. An absent input names none, and a
+   * preview counts as one.
+   */
   public static boolean sameNames(String input, Map<String, ?> one, Map<String, ?> other) {
+    if (input.equals(RunScript.PREVIEW)) {
+      return one.containsKey(input) == other.containsKey(input);
+    }
     return entries(one, input).keySet().equals(entries(other, input).keySet());
   }
 

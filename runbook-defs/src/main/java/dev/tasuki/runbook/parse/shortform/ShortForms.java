@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.parse.shortform;
 
+import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runbook.parse.DefaultRegion;
 import dev.tasuki.runbook.parse.YamlFile;
@@ -73,7 +74,8 @@ public final class ShortForms {
   /** The parser never meets these keys, but should propose one for a misspelling of it. */
   public static void offerNearest(MappingReader reader) {
     List<String> keys =
-        Stream.concat(ScriptDefaults.KEYS.stream(), Stream.of(SUCCEEDS_WITHIN)).toList();
+        Stream.concat(ScriptDefaults.KEYS.stream(), Stream.of(SUCCEEDS_WITHIN, RunScript.PREVIEW))
+            .toList();
     for (Entry unknown : reader.unread()) {
       if (!keys.contains(unknown.name())) {
         NearestName.of(unknown.name(), keys).ifPresent(reader::skip);
@@ -100,15 +102,21 @@ public final class ShortForms {
     return Optional.empty();
   }
 
-  private YamlNode step(YamlNode node, Inherited around) {
+  /** The step, and before it its preview if it has one. */
+  private Stream<YamlNode> expand(YamlNode node, Inherited around) {
     if (!(node instanceof Mapping written)) {
-      return node;
+      return Stream.of(node);
     }
     ShortStep step = new ShortStep(written, problems);
     step.expandAction();
     step.expandUndo();
     step.expandRepeat();
-    return inherit(step, around);
+    Optional<Mapping> preview = ShortPreview.splitFrom(step, problems);
+    Mapping expanded = inherit(step, around);
+    ScriptDefaults defaults = ShortPreview.defaultsOf(step);
+    return Stream.concat(
+        preview.stream().flatMap(it -> expand(it, new Inherited(defaults, defaults))),
+        Stream.of(expanded));
   }
 
   /** Moves the defaults of a file or step into the scripts at and below it. */
@@ -122,7 +130,7 @@ public final class ShortForms {
     for (Entry entry : step.mapping().entries()) {
       if (DefaultRegion.STEPS.contains(entry.name()) && entry.value() instanceof Listing list) {
         Inherited theirs = entry.name().equals("undo") ? inUndo : inside;
-        List<YamlNode> steps = list.items().stream().map(item -> step(item, theirs)).toList();
+        List<YamlNode> steps = list.items().stream().flatMap(item -> expand(item, theirs)).toList();
         step.put(new Entry(entry.key(), new Listing(list.place(), steps)));
       }
     }

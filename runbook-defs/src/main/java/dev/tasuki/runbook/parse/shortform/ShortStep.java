@@ -150,7 +150,7 @@ final class ShortStep {
     put(entry(key, "within", limit.get().value()));
   }
 
-  private void addInput(Entry input) {
+  void addInput(Entry input) {
     if (hasInput(input.name())) {
       problems.error(
           RunbookError.KEY_REPEATED,
@@ -165,7 +165,7 @@ final class ShortStep {
     return inputs().stream().anyMatch(input -> input.name().equals(name));
   }
 
-  private YamlNode value(String key) {
+  YamlNode value(String key) {
     return mapping().entry(key).map(Entry::value).orElseGet(() -> new Nothing(written.place()));
   }
 

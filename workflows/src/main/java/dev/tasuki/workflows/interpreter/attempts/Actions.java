@@ -38,11 +38,19 @@ final class Actions {
   private final Locks locks;
   private final Forms forms;
   private final Standstills standstills;
+  private final Previews previews;
   private final ReadsTogether together;
   private final ExecutionCalls executions;
 
   Actions(
-      Run run, Gatekeeper gates, Guards guards, Locks locks, Forms forms, Standstills standstills) {
+      Run run,
+      Gatekeeper gates,
+      Guards guards,
+      Locks locks,
+      Forms forms,
+      Standstills standstills,
+      Previews previews) {
+    this.previews = previews;
     this.run = run;
     this.slowReads = new SlowReads(run);
     this.gates = gates;
@@ -56,6 +64,9 @@ final class Actions {
 
   /** Renders the inputs, checks any approval, and starts the first attempt. */
   void enter(Node node) {
+    if (previews.renewIfUsed(node)) {
+      return;
+    }
     StepMemory step = run.step(node);
     run.begin(node);
     step.showRunning();
@@ -84,7 +95,7 @@ final class Actions {
 
   /** Whether the action may start now. If not, requests approval or starts a preview. */
   private boolean approved(Node node, StepMemory step) {
-    if (!gates.confirmInputs(node)) {
+    if (previews.renewIfLapsed(node) || !gates.confirmInputs(node)) {
       return false;
     }
     if (handlerCompares(node, step) && gates.useApprovedFacts(node)) {
@@ -148,7 +159,7 @@ final class Actions {
       standstills.stopped(node, run.pause().orElseThrow());
       return;
     }
-    if (run.turns.defer(node)) {
+    if (previews.renewIfUsed(node) || run.turns.defer(node)) {
       return;
     }
     ActionFacts facts = run.facts(node);

@@ -24,6 +24,7 @@ import java.util.Optional;
 
 /** Runs action steps, and resumes those that were interrupted, paused or frozen. */
 public final class Attempts {
+  public final Previews previews;
   private final Run run;
   private final Standstills standstills;
   private final Actions actions;
@@ -37,12 +38,13 @@ public final class Attempts {
   public Attempts(Run run, Gatekeeper gates, Guards guards, Locks locks, Forms forms) {
     this.run = run;
     this.standstills = new Standstills(run);
-    this.actions = new Actions(run, gates, guards, locks, forms, standstills);
+    this.previews = new Previews(run, gates);
+    this.actions = new Actions(run, gates, guards, locks, forms, standstills, previews);
     this.results = new ActionResults(run);
     this.resets = new Resets(run, gates, locks);
-    this.lost = new LostAttempts(run, actions, results, resets);
+    this.lost = new LostAttempts(run, actions, results, resets, previews);
     this.failedAttempts = new FailedAttempts(run, gates, actions, lost, resets, standstills);
-    this.executions = new Executions(run, results, failedAttempts, standstills);
+    this.executions = new Executions(run, results, failedAttempts, standstills, previews);
     this.cleanUps = new CleanUpCalls(run);
     Receivers on = run.receivers;
     on.callAbout(

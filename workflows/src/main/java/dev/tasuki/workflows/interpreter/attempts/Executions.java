@@ -44,8 +44,15 @@ final class Executions {
   private final ActionResults results;
   private final FailedAttempts failed;
   private final Standstills standstills;
+  private final Previews previews;
 
-  Executions(Run run, ActionResults results, FailedAttempts failed, Standstills standstills) {
+  Executions(
+      Run run,
+      ActionResults results,
+      FailedAttempts failed,
+      Standstills standstills,
+      Previews previews) {
+    this.previews = previews;
     this.run = run;
     this.calls = new ExecutionCalls(run);
     this.cleanUps = new CleanUpCalls(run);
@@ -85,6 +92,7 @@ final class Executions {
     }
     run.step(node).detached.release();
     if (failure.code() == RunbookError.SCRIPT_RUNNING) {
+      previews.use(node);
       run.step(node).tries.act();
       cleanUps.suspectEarlierExecution(node);
       run.ends.askWhatHappened(node, failure.message());
@@ -114,6 +122,10 @@ final class Executions {
 
   /** Handles a failure after which it is certain that this execution has not begun. */
   private void neverBegan(Node node, CallFailure failure) {
+    if (failure.code() == RunbookError.PREVIEW_NEEDS_APPROVAL
+        && previews.askForApproval(node, failure.message())) {
+      return;
+    }
     if (failure.neverStarted() || failure.reset().isPresent()) {
       failed.failed(node, failure);
     } else if (failure.code() == RunbookError.INTERNAL_ERROR) {
@@ -171,6 +183,7 @@ final class Executions {
       step.detached.linkTo(step.detached.lastExecution());
     } else {
       step.tries.act();
+      previews.use(node);
     }
     switch (report) {
       case ExecutionReport.Running running -> running(node, execution, running);
@@ -184,7 +197,7 @@ final class Executions {
         it.reported().ifPresent(answer -> run.undoValues.failedAfter(node, answer));
         if (run.ends.stopping(node)) {
           run.ends.stopped(node, it.why());
-        } else {
+        } else if (!previews.renewAfterFailure(node, it.why())) {
           run.ends.fail(node, RunbookError.SCRIPT_FAILED, it.why(), StepState.FAILED);
         }
       }
@@ -279,6 +292,7 @@ final class Executions {
       run.note(Text.of("execution.not-stopped", run.templates.label(node), failure.message()));
     }
     run.step(node).tries.act();
+    previews.use(node);
     run.ends.askWhatHappened(node, Text.of("execution.out-of-reach", failure.withCode()));
   }
 

@@ -43,8 +43,10 @@ final class LostAttempts {
   private final Actions actions;
   private final ActionResults results;
   private final Resets resets;
+  private final Previews previews;
 
-  LostAttempts(Run run, Actions actions, ActionResults results, Resets resets) {
+  LostAttempts(Run run, Actions actions, ActionResults results, Resets resets, Previews previews) {
+    this.previews = previews;
     this.run = run;
     this.actions = actions;
     this.results = results;
@@ -54,6 +56,7 @@ final class LostAttempts {
   void settled(Node node) {
     StepMemory step = run.step(node);
     step.calls.oweProbe(false);
+    previews.use(node);
     if (resets.precedesItsChange(node) && run.facts(node).repeat() != Repeat.SAFE) {
       // The target may still know the forgotten token, and would ignore a request that repeats it.
       step.newGroup();
@@ -216,7 +219,13 @@ final class LostAttempts {
         new CleanUpCalls(run).ruleOutEarlierExecution(node);
         didNotHappen(node, did.becauseText());
       }
-      case ProbeAnswer.CannotTell cannot -> askWhatHappened(node, cannot.becauseText());
+      case ProbeAnswer.CannotTell cannot -> {
+        // After a reset, a script that the run has forgotten may still be running.
+        if (run.step(node).resets.blocking().isPresent()
+            || !previews.renew(node, Text.of("preview.after-loss"))) {
+          askWhatHappened(node, cannot.becauseText());
+        }
+      }
     }
   }
 

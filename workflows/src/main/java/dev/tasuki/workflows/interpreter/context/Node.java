@@ -4,6 +4,7 @@ import dev.tasuki.runbook.definition.Gate;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.AskedApprovers;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.outline.PreviewLinks;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.ArrayList;
@@ -46,8 +47,8 @@ public final class Node {
   public Optional<ActionFacts> facts = Optional.empty();
 
   /**
-   * The implicit gate of an agent's run or of a connection test. It is computed lazily, because the
-   * run's rules are not known yet when the tree is built.
+   * The implicit gate of an agent's run, a connection test or a preview. It is computed lazily,
+   * because the run's rules are not known yet when the tree is built.
    */
   Supplier<Optional<Gate>> addedGate = Optional::empty;
 
@@ -129,6 +130,17 @@ public final class Node {
   /** Throws unless the step is an action. */
   public Step.Action action() {
     return (Step.Action) step;
+  }
+
+  /** The step that previews this script. */
+  public Optional<Node> preview() {
+    return aside() || role == Role.ITEM
+        ? Optional.empty()
+        : PreviewLinks.previewOf(placed)
+            .flatMap(before ->
+                parent.orElseThrow().children.stream()
+                    .filter(it -> it.placed == before)
+                    .findFirst());
   }
 
   /** Whether the step is a manual task. */

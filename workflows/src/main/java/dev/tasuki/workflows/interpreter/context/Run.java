@@ -243,10 +243,15 @@ public final class Run extends Outbox {
   /**
    * Whether a lost attempt of a declared action, or of one with an idempotency token, is
    * unresolved. It must stay so while its retry waits for a backoff, a worker, a jar or an
-   * approval.
+   * approval. So does a lost script while its preview runs again.
    */
   public boolean inDoubt(Node node) {
-    return step(node).tries.unknown() && (tree.declared(node) || keepsToken(node));
+    return step(node).tries.unknown()
+        && (tree.declared(node) || keepsToken(node) || awaitsPreview(node));
+  }
+
+  private boolean awaitsPreview(Node node) {
+    return step(node).holds.runsFirst().isPresent() && node.preview().isPresent();
   }
 
   private boolean keepsToken(Node node) {

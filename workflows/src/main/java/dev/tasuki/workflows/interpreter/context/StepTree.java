@@ -17,6 +17,7 @@ import dev.tasuki.runbook.definition.Undo;
 import dev.tasuki.runbook.outline.ConnectionTests;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.outline.PreviewLinks;
 import dev.tasuki.runbook.outline.Slot;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -303,6 +304,12 @@ public final class StepTree {
   }
 
   private void addGate(Node node) {
+    if (PreviewLinks.isPreview(node.step) && node.placed.gated().isEmpty()) {
+      // Only a worker knows whether the runner allows it, so the gate exists once one has refused.
+      Gate gate = PreviewLinks.gateOf(node.placed);
+      node.addedGate = () -> Optional.of(gate).filter(_ -> memory.gates().containsKey(node.path));
+      return;
+    }
     Optional<Gate> ofAgent =
         gatesAll && lacksGate(node) ? Optional.of(gateFor(node.step)) : Optional.empty();
     Optional<Gate> ofTest = diagnoses ? Optional.empty() : ConnectionTests.addedGate(node.placed);

@@ -2,6 +2,7 @@ package dev.tasuki.workflows.interpreter.context;
 
 import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.outline.PreviewLinks;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.start.Mode;
 import dev.tasuki.workflows.interpreter.state.Hold;
@@ -72,6 +73,7 @@ final class WaysOn {
     }
     return kind == Hold.Kind.STEP
         && mayBeMissing(node, kind)
+        && !PreviewLinks.isPreview(node.step)
         && asked(node)
         && !hasUnapprovedUndo(node);
   }

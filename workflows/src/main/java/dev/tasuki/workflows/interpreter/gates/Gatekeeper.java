@@ -134,6 +134,17 @@ public final class Gatekeeper {
     }
   }
 
+  /** Like {@link #invalidate}, but the next request says why even if it is the gate's first. */
+  public void requireAnew(Node node, Text why) {
+    requests.close(node);
+    run.gate(node).voidApprovals(why);
+  }
+
+  /** Says so if the step's own gate has passed too long ago. */
+  public Optional<Text> lapseOf(Node node) {
+    return run.gate(node).hasPassed() ? approvals.tooOld(node) : Optional.empty();
+  }
+
   /** A reset may have lost a denial or an abort, so no decision from before it counts. */
   public void invalidateAfterReset() {
     new TreeMap<>(run.memory.gates())

@@ -2,6 +2,7 @@ package dev.tasuki.workflows.interpreter.holds;
 
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.input.FilledAnswer;
+import dev.tasuki.runbook.outline.PreviewLinks;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
@@ -32,6 +33,9 @@ final class HeldInputs {
   Optional<Text> unchangeable(Node node, Hold hold) {
     if (node.aside() || !(node.step instanceof Step.Action)) {
       return Optional.of(Text.of("retry.not-body-action"));
+    }
+    if (node.preview().isPresent() || PreviewLinks.changeOf(node.placed).isPresent()) {
+      return Optional.of(Text.of("retry.previewed"));
     }
     if (hold.code() == RunbookError.EVIDENCE_LOST && run.tree.changes(node)) {
       return Optional.of(Text.of("retry.only-evidence"));

@@ -192,7 +192,11 @@ final class Retries {
     switch (hold.kind()) {
       case UNKNOWN -> attempts.repeatLost(node);
       case RESET -> attempts.acknowledgeReset(node);
-      case GATE -> gates.askAgain(node);
+      case GATE -> {
+        if (!attempts.previews.renew(node, Text.of("preview.renewed"))) {
+          gates.askAgain(node);
+        }
+      }
       case GROUP -> {
         step.inside.resumeAt(step.inside.cursor());
         step.enter();

@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.interpreter.state;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.protocol.activity.Execution;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;
 import java.time.Duration;
@@ -12,6 +13,9 @@ public final class DetachedMemory {
   private Optional<ExecutionMemory> execution = Optional.empty();
   private Optional<Execution.Reserved> lastExecution = Optional.empty();
   private Optional<String> link = Optional.empty();
+
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  private boolean previewUsed;
 
   /** The current execution, which is present while any of the step's work may be running. */
   public Optional<ExecutionMemory> execution() {
@@ -48,6 +52,19 @@ public final class DetachedMemory {
 
   public void ended(ExecutionMemory over) {
     lastExecution = over.reservation;
+  }
+
+  /** Whether an execution may have begun since the script's preview was made. */
+  public boolean hasUsedPreview() {
+    return previewUsed;
+  }
+
+  public void usePreview() {
+    previewUsed = true;
+  }
+
+  public void renewPreview() {
+    previewUsed = false;
   }
 
   public void release() {

@@ -3,6 +3,7 @@ package dev.tasuki.workflows.interpreter.walking;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.outline.ConnectionTests;
+import dev.tasuki.runbook.outline.PreviewLinks;
 import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.RunState;
@@ -137,7 +138,7 @@ public final class Walker implements Walk {
       }
       step.holds.runFirst(Optional.empty());
     }
-    if (run.dropped.leavesOut(node)) {
+    if (attempts.previews.interrupts(node) || run.dropped.leavesOut(node)) {
       return;
     }
     Optional<String> missing = run.dryRun.missing(node);
@@ -148,11 +149,14 @@ public final class Walker implements Walk {
     try {
       var when = node.step.head().when();
       if (when.isPresent() && !Expressions.test(when.get(), run.scope.of(node))) {
-        run.over(node, StepState.SKIPPED, Text.of("run.since", when.get().text()));
+        attempts.previews.leaveOut(node, Text.of("run.since", when.get().text()));
         return;
       }
     } catch (RunbookException e) {
       run.ends.fail(node, e);
+      return;
+    }
+    if (attempts.previews.makesNeedless(node)) {
       return;
     }
     if (stopsDiagnosis(run, node)) {
@@ -188,9 +192,13 @@ public final class Walker implements Walk {
     }
   }
 
+  /** A preview waits for the locks around its script, or another run's change would outdate it. */
   private boolean wantsLocks(Node node) {
     return !node.aside()
-        && (node.gate().isPresent() || run.tree.changes(node) || node.step instanceof Step.Run);
+        && (node.gate().isPresent()
+            || run.tree.changes(node)
+            || node.step instanceof Step.Run
+            || PreviewLinks.changeOf(node.placed).isPresent());
   }
 
   /** Whether the run is a diagnosis, and ends instead of taking this step. */
