@@ -4,6 +4,7 @@ import com.google.common.base.Suppliers;
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.library.RunbookFolders;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
@@ -114,8 +115,8 @@ public final class RunbookTestSuite {
 
   private static List<Path> testsIn(Path folder) {
     try (Stream<Path> files = Files.walk(folder, DEEPEST)) {
-      return files
-          .filter(file -> file.toString().endsWith(TEST) && Files.isRegularFile(file))
+      return RunbookFolders.notCarried(files.filter(RunbookFolders::isYaml).toList()).stream()
+          .filter(file -> file.toString().endsWith(TEST))
           .toList();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + folder, e);

@@ -19,6 +19,7 @@ import java.util.function.Supplier;
  * @param occasion the run's context, such as an incident or a drill, from its signed start
  * @param secrets lists each runner with each reference to a secret that a script of the outermost
  *     run or of its children may get from it
+ * @param parameters those that the call's own run was started with
  */
 public record Proven(
     boolean aside,
@@ -27,12 +28,13 @@ public record Proven(
     Optional<RunReference> root,
     Optional<AlertOrigin> alert,
     Optional<Occasion> occasion,
-    Supplier<List<Map.Entry<String, String>>> secrets) {
+    Supplier<List<Map.Entry<String, String>>> secrets,
+    Map<String, Object> parameters) {
   public Proven {
     approvers = List.copyOf(approvers);
   }
 
-  /** Creates an instance for a run that names no secrets. */
+  /** Creates an instance for a run that names no secrets and has no parameters. */
   public Proven(
       boolean aside,
       String requester,
@@ -40,7 +42,7 @@ public record Proven(
       Optional<RunReference> root,
       Optional<AlertOrigin> alert,
       Optional<Occasion> occasion) {
-    this(aside, requester, approvers, root, alert, occasion, List::of);
+    this(aside, requester, approvers, root, alert, occasion, List::of, Map.of());
   }
 
   /** Creates an instance for a call without approvers, in a run without a parent. */

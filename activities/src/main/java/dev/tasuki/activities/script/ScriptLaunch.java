@@ -36,6 +36,9 @@ public record ScriptLaunch(
     PREVIEWED_CHANGE
   }
 
+  /** Among the files, this is the archive of the folder in which the script starts. */
+  public static final String FOLDER = "TASUKI_FOLDER";
+
   public ScriptLaunch {
     interpreter = List.copyOf(interpreter);
     variables = Collections.unmodifiableSortedMap(new TreeMap<>(variables));

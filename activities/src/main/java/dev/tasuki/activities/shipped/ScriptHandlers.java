@@ -2,6 +2,7 @@ package dev.tasuki.activities.shipped;
 
 import dev.tasuki.activities.aws.OwnCaller;
 import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activities.git.GitRepositories;
 import dev.tasuki.activities.handler.ActionHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.outbound.Systems;
@@ -10,6 +11,7 @@ import dev.tasuki.activities.script.local.LocalPlaces;
 import dev.tasuki.activities.script.output.ScriptRecorder;
 import dev.tasuki.activities.script.run.RunnerPlaces;
 import dev.tasuki.activities.script.run.ScriptFiles;
+import dev.tasuki.activities.script.run.ScriptFolders;
 import dev.tasuki.activities.script.run.ScriptServices;
 import dev.tasuki.activities.script.secret.HandedSecrets;
 import dev.tasuki.activities.script.secret.ScriptSecrets;
@@ -47,13 +49,15 @@ public final class ScriptHandlers {
         new LocalPlaces(
             System.getenv(),
             () -> OwnCaller.of(Outbound.of(configuration.outbound(), secrets), secrets));
+    FileStore files = new FileStore(store, handed::keys);
     ScriptServices services =
         new ScriptServices(
             access,
             new RunnerPlaces(clusters, aws, systems, secrets, machine),
             new ScriptSecrets(secrets, aws, clusters, handed),
             new ScriptRecorder(store, journal, handed, InstantSource.system()),
-            new ScriptFiles(new FileStore(store, handed::keys), journal, InstantSource.system()));
+            new ScriptFiles(files, journal, InstantSource.system()),
+            new ScriptFolders(files, new GitRepositories(systems)::named));
     List<ActionHandler<?, ?>> handlers = new ArrayList<>(services.handlers());
     handlers.add(new ListHostsHandler(access::runner, aws));
     return List.copyOf(handlers);

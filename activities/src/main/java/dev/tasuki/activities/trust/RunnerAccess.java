@@ -2,6 +2,7 @@ package dev.tasuki.activities.trust;
 
 import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.catalogue.script.PreviewScript;
+import dev.tasuki.catalogue.script.ScriptFolder;
 import dev.tasuki.catalogue.script.ScriptInput;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
@@ -16,6 +17,7 @@ import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -65,9 +67,11 @@ public final class RunnerAccess {
     input
         .secrets()
         .forEach((variable, reference) -> rules.checkSecret(identity, variable, reference));
+    input.folder().ifPresent(_ -> rules.checkCarriesFolder());
     // Many previews return no file, and those work on every runner.
     boolean returnsFiles = input.returnsFiles() && !(input instanceof PreviewScript.Input);
     if (!input.files().isEmpty() || !input.givenFiles().isEmpty() || returnsFiles) {
+
       rules.checkCarriesFiles();
     }
     Optional<RunnerWorkload> workload = rules.workload(input.namespace(), input.workload());
@@ -83,11 +87,20 @@ public final class RunnerAccess {
    * Call it before a script or its probe starts. A gate that {@code contain-first} has opened has
    * no approvers, so it does not count.
    *
+   * @param content gives the digest of the files that a folder has in this run
    * @throws RunbookException {@code NOT_LISTED} if neither an approver nor the operator allows it,
    *     or for a preview {@code PREVIEW_NEEDS_APPROVAL}
    */
-  public void checkApproved(RunnerGrant grant, ScriptInput input, Attempt attempt) {
-    if (!attempt.proven().approvers().isEmpty()) {
+  public void checkApproved(
+      RunnerGrant grant,
+      ScriptInput input,
+      Attempt attempt,
+      Function<ScriptFolder, String> content) {
+    Optional<ScriptFolder> unpinned = input.folder().filter(folder -> !folder.pinned());
+    // Whoever has granted a standing approval has not seen this commit.
+    boolean unseen =
+        unpinned.isPresent() && attempt.call().approval().flatMap(it -> it.standing()).isPresent();
+    if (!attempt.proven().approvers().isEmpty() && !unseen) {
       return;
     }
     RunnerRules rules = new RunnerRules(grant.runner());
@@ -95,7 +108,12 @@ public final class RunnerAccess {
       if (input.reads()) {
         rules.checkUngatedRead(grant.identity());
       }
-      rules.checkUngated(input.code().digest());
+      if (unpinned.isEmpty()) {
+        rules.checkUngated(input.code().digest());
+      } else {
+        rules.checkNotChosen(unpinned.get());
+        rules.checkListed(unpinned.get(), input.code().in(content.apply(unpinned.get())).digest());
+      }
     } catch (RunbookException e) {
       throw input instanceof PreviewScript.Input
           ? new RunbookException(RunbookError.PREVIEW_NEEDS_APPROVAL, e.text(), e)

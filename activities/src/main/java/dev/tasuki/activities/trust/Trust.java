@@ -223,7 +223,8 @@ public final class Trust implements Credentials {
         lineage.root(caller),
         start.alert(),
         start.occasion(),
-        () -> RunnerCalls.secrets(lineage.outermost(caller), lineage.signed(caller).parameters()));
+        () -> RunnerCalls.secrets(lineage.outermost(caller), lineage.signed(caller).parameters()),
+        start.parameters());
   }
 
   private static Risk stricter(Risk known, Optional<Risk> raised) {

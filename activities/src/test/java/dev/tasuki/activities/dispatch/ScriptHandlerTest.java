@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.MoreCollectors;
 import dev.tasuki.activities.handler.SwitchedOff;
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.catalogue.answer.Masks;
@@ -27,10 +28,15 @@ import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.FileReference;
+import dev.tasuki.values.yaml.FolderOnDisk;
+import dev.tasuki.values.yaml.PackedFolder;
 import io.temporal.client.WorkflowStub;
 import io.temporal.failure.CanceledFailure;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -39,6 +45,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -236,6 +244,45 @@ final class ScriptHandlerTest {
     worker.files.grant(file, FileHolder.startedWith(call.run().workflowId()));
     follow(start(call));
     assertThat(folder.resolve("lines")).hasBinaryContent(content);
+  }
+
+  @Test
+  void eachScriptStartsInAFreshCopyOfAnArchiveThatIsVerifiedAndExpires() throws IOException {
+    Path stack = Files.createDirectories(folder.resolve("stack/設定"));
+    Files.writeString(stack.resolve("a b"), "approved\r\n");
+    Files.createSymbolicLink(stack.resolveSibling("link"), Path.of("設定/a b"));
+    Path tool = Files.writeString(stack.resolveSibling("go.sh"), "cat link >>\"$1\"; date >link");
+    assertThat(tool.toFile().setExecutable(true)).isTrue();
+    PackedFolder packed = new FolderOnDisk(folder.resolve("stack")).packed();
+    worker.files.putFolder(packed);
+    Path lines = folder.resolve("lines");
+    ActionCall call =
+        script(
+            "[ \"$TASUKI_FOLDER\" = \"$PWD\" ] && ./go.sh " + lines,
+            Map.of("folder", Map.of("path", "stack", "digest", packed.digest())));
+    IntSupplier pieces =
+        () -> {
+          int before = worker.pieces.get();
+          ActionCall started = start(call);
+          follow(started);
+          assertThat(release(at(started, Execution.Stage.OVER))).isTrue();
+          return worker.pieces.get() - before;
+        };
+
+    assertThat(List.of(pieces.getAsInt(), pieces.getAsInt())).containsExactly(1, 0);
+    Path archive;
+    try (Stream<Path> left = Files.walk(folder.resolve("state"))) {
+      archive = left.filter(Files::isRegularFile).collect(MoreCollectors.onlyElement());
+    }
+    Files.writeString(archive, "edited");
+    assertThat(pieces.getAsInt()).isEqualTo(1);
+    assertThat(Files.readString(lines)).isEqualTo("approved\r\n".repeat(3));
+
+    Files.setLastModifiedTime(archive, FileTime.from(Instant.now().minus(Duration.ofHours(25))));
+    ActionCall other = start(script("true"));
+    follow(other);
+    release(at(other, Execution.Stage.OVER));
+    assertThat(archive).doesNotExist();
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.output.ScriptRecorder;
 import dev.tasuki.activities.script.run.ScriptFiles;
+import dev.tasuki.activities.script.run.ScriptFolders;
 import dev.tasuki.activities.script.run.ScriptServices;
 import dev.tasuki.activities.script.secret.HandedSecrets;
 import dev.tasuki.activities.script.secret.ScriptSecrets;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A worker whose one runner is a real shell in a folder of the test. */
 final class ScriptWorker implements AutoCloseable {
@@ -38,6 +40,7 @@ final class ScriptWorker implements AutoCloseable {
   final RecordingCredentials credentials = new RecordingCredentials();
   final ThroughTemporal temporal;
   final FileStore files;
+  final AtomicInteger pieces = new AtomicInteger();
   volatile Runnable onOpen = () -> {};
   volatile Switches switches = _ -> {};
   volatile Replication replication = Replication.NONE;
@@ -74,7 +77,8 @@ final class ScriptWorker implements AutoCloseable {
             new RunnerAccess(HandlersOfYaml.configuration(yaml)),
             (_, _, _) -> {
               onOpen.run();
-              return new ShellPlace(new FolderShell(folder), () -> description, Optional.of(state));
+              return new ShellPlace(
+                  new FolderShell(folder, pieces), () -> description, Optional.of(state));
             },
             new ScriptSecrets(
                 Secrets.of(Map.of("KEY", "Zq7Wx9Kj2Vb5")),
@@ -82,7 +86,8 @@ final class ScriptWorker implements AutoCloseable {
                 new ConfiguredClusters(new TreeMap<>()),
                 HandedSecrets.NONE),
             ScriptRecorder.NONE,
-            new ScriptFiles(files, Journal.NONE, InstantSource.system()));
+            new ScriptFiles(files, Journal.NONE, InstantSource.system()),
+            ScriptFolders.besideRunbooks(files));
     temporal =
         new ThroughTemporal(
             new ActionActivity(
@@ -111,10 +116,13 @@ final class ScriptWorker implements AutoCloseable {
     temporal.close();
   }
 
-  private record FolderShell(Path folder) implements RemoteShell {
+  private record FolderShell(Path folder, AtomicInteger pieces) implements RemoteShell {
     @Override
     public ShellResult run(byte[] program, Duration timeout, Runnable beforeSending) {
       beforeSending.run();
+      if (new String(program, StandardCharsets.UTF_8).contains("\n_data=")) {
+        pieces.incrementAndGet();
+      }
       try {
         Path input = Files.write(Files.createTempFile(folder, "input", ""), program);
         Path errors = Files.createTempFile(folder, "errors", "");

@@ -8,6 +8,7 @@ import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.handler.Proven;
 import dev.tasuki.catalogue.script.ReadScript;
 import dev.tasuki.catalogue.script.RunScript;
+import dev.tasuki.catalogue.script.ScriptCode;
 import dev.tasuki.catalogue.script.ScriptInput;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
@@ -87,6 +88,37 @@ class RunnerAccessTest {
     assertThatThrownBy(this::change).hasMessageContaining("cannot carry files");
   }
 
+  @Test
+  void systemsManagerCarriesNoFolder() {
+    file =
+        FILE.replaceFirst("ssh: .*", "ssm: { instances: [i-0123456789abcdef0] }")
+            .replaceAll("user: (\\w+), key: env:[AB]", "run-as: $1");
+    with.put("folder", Map.of("path", "stack", "digest", "sha256:content"));
+    assertThatThrownBy(this::change).hasMessageContaining("folder: null");
+  }
+
+  @Test
+  void withoutApproversOnlyTheListedContentOfABranchRunsAndNeverAChosenCommit() {
+    approvers = List.of();
+    file = FILE.replace("ungated: []", "trust-runbook-authors: true");
+    with.put("folder", Map.of("path", ".", "repository", "infra", "commit", "a".repeat(40)));
+    assertThatCode(this::read).doesNotThrowAnyException();
+
+    with.put("folder", Map.of("path", ".", "repository", "infra", "commit", "main"));
+    ScriptCode code = Inputs.decode(ReadScript.CONTRACT, with).code();
+    String digest = code.in("sha256:content").digest();
+    assertThatThrownBy(this::read).hasMessageContaining(digest);
+    file = FILE.replace("[]", "[%s, %s]".formatted(code.digest(), code.in("other").digest()));
+    assertThatThrownBy(this::read).hasMessageContaining(digest);
+    file = FILE.replace("[]", "[" + digest + "]");
+    assertThatCode(this::read).doesNotThrowAnyException();
+
+    with.put("folder", Map.of("path", ".", "repository", "infra", "parameter", "commit"));
+    assertThatThrownBy(this::read).hasMessageContaining("always needs an approval");
+    approvers = List.of("ben");
+    assertThatCode(this::read).doesNotThrowAnyException();
+  }
+
   private RunnerGrant read() {
     return decide(Inputs.decode(ReadScript.CONTRACT, with));
   }
@@ -124,7 +156,7 @@ class RunnerAccessTest {
                 Optional.empty(),
                 Occasion.of("", drill)));
     RunnerGrant grant = access.grant(input, attempt);
-    access.checkApproved(grant, input, attempt);
+    access.checkApproved(grant, input, attempt, _ -> "sha256:content");
     return grant;
   }
 

@@ -212,7 +212,8 @@ public final class CheckCommand extends OutputCommand {
   /** A file's first key says what it is. */
   private void folder(Path folder) throws IOException {
     try (Stream<Path> found = Files.walk(folder)) {
-      for (Path file : found.filter(RunbookFolders::isYaml).sorted().toList()) {
+      for (Path file :
+          RunbookFolders.notCarried(found.filter(RunbookFolders::isYaml).sorted().toList())) {
         file(file, RunbookFolders::isOfTheLanguage);
       }
     }

@@ -86,7 +86,7 @@ public final class FmtCommand extends TerminalCommand {
 
   private static List<Path> within(Path folder) throws IOException {
     try (Stream<Path> files = Files.walk(folder)) {
-      return files.filter(FmtCommand::isOfTheLanguage).sorted().toList();
+      return RunbookFolders.notCarried(files.filter(FmtCommand::isOfTheLanguage).sorted().toList());
     }
   }
 

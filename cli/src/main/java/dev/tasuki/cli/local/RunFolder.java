@@ -7,6 +7,8 @@ import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.cli.install.FirstSecrets;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.yaml.FolderOnDisk;
+import dev.tasuki.values.yaml.PackedFolder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -17,6 +19,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -154,10 +157,19 @@ final class RunFolder implements AutoCloseable {
   }
 
   void copyIn(Map<String, String> texts) throws IOException {
+    Map<Path, PackedFolder> folders = new HashMap<>();
     for (Map.Entry<String, String> text : texts.entrySet()) {
       Path file = path.resolve("runbooks").resolve(text.getKey());
       SecretFile.folder(file.resolveSibling(""));
-      SecretFile.write(file, text.getValue());
+      if (PackedFolder.isPath(text.getKey())) {
+        folders.put(file.resolveSibling(""), new PackedFolder(text.getValue()));
+      } else {
+        SecretFile.write(file, text.getValue());
+      }
+    }
+    // They come last, because a script's file may lie in one, and has lost its mode as a text.
+    for (Map.Entry<Path, PackedFolder> folder : folders.entrySet()) {
+      new FolderOnDisk(folder.getKey()).write(folder.getValue());
     }
   }
 

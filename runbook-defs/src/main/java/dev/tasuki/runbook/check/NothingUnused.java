@@ -2,6 +2,7 @@ package dev.tasuki.runbook.check;
 
 import dev.tasuki.catalogue.script.PreviewScript;
 import dev.tasuki.catalogue.script.ReadScript;
+import dev.tasuki.catalogue.script.ScriptFolder;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.OnFailure;
@@ -37,6 +38,10 @@ final class NothingUnused implements Rule {
       }
     }
     subject.program().outputs().values().forEach(e -> read.addAll(References.of(e.text())));
+    subject
+        .sources()
+        .scalar(subject.definition(), ScriptFolder.KEY, "parameter")
+        .ifPresent(name -> read.add(new Reference("params", name.text())));
     Cover cover = subject.definition().cover();
     cover.allLocks().forEach(lock -> read.addAll(References.ofTemplates(lock.text())));
     cover.guards().forEach(guard -> read.addAll(References.ofTemplates(guard.with())));

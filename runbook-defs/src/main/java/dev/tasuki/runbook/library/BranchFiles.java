@@ -7,8 +7,12 @@ import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.Place;
+import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.FilesBeside;
+import dev.tasuki.values.yaml.FolderPacker;
+import dev.tasuki.values.yaml.PackedFolder;
+import dev.tasuki.values.yaml.PackedFolder.Kind;
 import dev.tasuki.values.yaml.SourceText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,6 +40,14 @@ public final class BranchFiles {
   private static final Pattern PATH = Pattern.compile("[^:\\\\\\p{C}]{1,255}");
 
   private final SortedMap<String, Entry> entries = new TreeMap<>();
+
+  /** Also the hidden files and the links, which only a carried folder takes. */
+  private final SortedMap<String, Entry> listed = new TreeMap<>();
+
+  /** These count unless the path is in a carried folder. */
+  private final SortedMap<String, Problem> unfit = new TreeMap<>();
+
+  private final Map<String, String> packed = new HashMap<>();
   private final Map<String, Optional<SourceText>> texts = new HashMap<>();
   private final Problems problems = new Problems();
   private long bytes;
@@ -51,15 +63,11 @@ public final class BranchFiles {
    * Anything but a folder.
    *
    * @param path from the repository's root, with slashes
-   * @param regular false for a symbolic link or a submodule
    */
-  public record Entry(String path, boolean regular, Content content) {}
-
-  /** Reads a file. */
-  @FunctionalInterface
-  public interface Content {
-    /** Empty if it has more bytes than that. */
-    Optional<byte[]> upTo(int most) throws IOException;
+  public record Entry(String path, Kind kind, FolderPacker.Content content) {
+    boolean regular() {
+      return kind == Kind.FILE || kind == Kind.EXECUTABLE;
+    }
   }
 
   private BranchFiles() {}
@@ -93,14 +101,18 @@ public final class BranchFiles {
     }
     for (Entry entry : found) {
       String path = entry.path();
+      listed.put(path, entry);
       // Hidden files, such as the workflows of CI, belong to other programs.
       if (below(root, path).contains("/.")) {
         continue;
       }
       if (!PATH.matcher(path).matches()) {
-        refuse(BundleFile.shown(path), Text.of("branch.file.path"));
+        unfit.put(path, unreadable(BundleFile.shown(path), Text.of("branch.file.path")));
       } else if (!entry.regular()) {
-        refuse(path, Text.of("branch.file.link"), Text.of("branch.file.link.hint"));
+        unfit.put(
+            path,
+            unreadable(path, Text.of("branch.file.link"))
+                .withHint(Text.of("branch.file.link.hint")));
       } else {
         entries.put(path, entry);
       }
@@ -117,6 +129,7 @@ public final class BranchFiles {
 
   private RunbookFiles ofBundle(String path, SortedMap<String, String> reviewing)
       throws IOException {
+    unfit.values().forEach(problems::add);
     Entry file = entries.get(path);
     Optional<byte[]> content =
         file == null ? Optional.empty() : file.content().upTo(LARGEST_BUNDLE);
@@ -137,10 +150,18 @@ public final class BranchFiles {
   }
 
   private RunbookFiles ofFolders(List<String> folders) {
+    List<String> yaml =
+        folders.stream()
+            .flatMap(
+                folder -> entries.keySet().stream().filter(path -> isLoaded(below(folder, path))))
+            .distinct()
+            .toList();
+    CarriedFolders carried = new CarriedFolders(yaml, path -> text(path, new Problems()));
+    unfit.keySet().removeIf(carried::contain);
+    unfit.values().forEach(problems::add);
     List<SourceText> sources = new ArrayList<>();
-    folders.stream()
-        .flatMap(folder -> entries.keySet().stream().filter(path -> isLoaded(below(folder, path))))
-        .distinct()
+    yaml.stream()
+        .filter(path -> !carried.contain(path))
         .forEach(path -> text(path, problems).ifPresent(it -> sources.add(it.with(beside(path)))));
     return RunbookFiles.of(sources, problems);
   }
@@ -152,7 +173,36 @@ public final class BranchFiles {
   }
 
   private FilesBeside beside(String file) {
-    return (path, found) -> text(FilesBeside.sibling(file, path), found).map(SourceText::content);
+    return (path, found) ->
+        PackedFolder.isPath(path)
+            ? folder(FilesBeside.sibling(file, PackedFolder.folderAt(path)), found)
+            : text(FilesBeside.sibling(file, path), found).map(SourceText::content);
+  }
+
+  private Optional<String> folder(String path, Problems found) {
+    try {
+      if (!packed.containsKey(path) && !isFull()) {
+        String text = pack(path).text();
+        packed.put(path, text);
+        bytes += text.length();
+      }
+      if (isFull()) {
+        refuse(".", tooMany(Bundle.MOST_FILES));
+      }
+    } catch (RunbookException | IOException e) {
+      found.add(unreadable(path, CauseText.message(e)));
+    }
+    return Optional.ofNullable(packed.get(path));
+  }
+
+  private PackedFolder pack(String folder) throws IOException {
+    FolderPacker packer = new FolderPacker();
+    for (Entry entry : listed.subMap(folder + "/", folder + "0").values()) {
+      if (!packer.add(entry.path().substring(folder.length() + 1), entry.kind(), entry.content())) {
+        break;
+      }
+    }
+    return packer.packed();
   }
 
   private Optional<SourceText> text(String path, Problems found) {
@@ -202,8 +252,12 @@ public final class BranchFiles {
     return Text.of("branch.file.too-many", files, Bundle.LARGEST_BYTES >> 20);
   }
 
+  private static Problem unreadable(String path, Text why) {
+    return Problem.error(RunbookError.FILE_UNREADABLE, Place.ofFile(path), why);
+  }
+
   private void refuse(String path, Text why) {
-    problems.error(RunbookError.FILE_UNREADABLE, Place.ofFile(path), why);
+    problems.add(unreadable(path, why));
   }
 
   private void refuse(String path, Text why, Text hint) {

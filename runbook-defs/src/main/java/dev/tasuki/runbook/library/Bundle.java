@@ -5,6 +5,7 @@ import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.FilesBeside;
+import dev.tasuki.values.yaml.PackedFolder;
 import dev.tasuki.values.yaml.SourceText;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -25,7 +26,8 @@ import java.util.regex.Pattern;
  * @param madeAt in whole seconds
  * @param digest over {@code files}
  * @param files texts by their path: relative, with slashes, at most 255 characters; at most {@value
- *     #MOST_FILES}, each at most 1 MiB, together at most {@value #LARGEST_BYTES} bytes
+ *     #MOST_FILES}, each but a {@link PackedFolder} at most 1 MiB, together at most {@value
+ *     #LARGEST_BYTES} bytes
  */
 @SignedAs("Bundle")
 public record Bundle(
@@ -85,7 +87,7 @@ public record Bundle(
         throw BundleFile.refused(Text.of("bundle.path", BundleFile.shown(path)));
       }
       int length = file.getValue().getBytes(StandardCharsets.UTF_8).length;
-      if (length > SourceText.MAXIMUM_BYTES) {
+      if (length > SourceText.MAXIMUM_BYTES && !PackedFolder.isPath(path)) {
         throw BundleFile.refused(Text.of("bundle.file.large", path));
       }
       bytes += length;

@@ -4,6 +4,7 @@ import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.FilesBeside;
+import dev.tasuki.values.yaml.PackedFolder;
 import dev.tasuki.values.yaml.SourceText;
 import java.io.File;
 import java.io.IOException;
@@ -73,8 +74,16 @@ public record BundledFiles(
   /** Where all of them were read from. */
   public List<Path> origins() {
     return Stream.concat(files.values().stream(), scripts.values().stream())
-        .map(source -> Path.of(source.file()))
+        .flatMap(BundledFiles::origins)
         .toList();
+  }
+
+  private static Stream<Path> origins(SourceText source) {
+    if (!PackedFolder.isPath(source.file())) {
+      return Stream.of(Path.of(source.file()));
+    }
+    Path folder = Path.of(PackedFolder.folderAt(source.file()));
+    return new PackedFolder(source.content()).items().stream().map(it -> folder.resolve(it.path()));
   }
 
   /** Their texts, as a bundle has them. */

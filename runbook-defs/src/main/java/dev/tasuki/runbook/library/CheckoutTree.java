@@ -1,5 +1,7 @@
 package dev.tasuki.runbook.library;
 
+import dev.tasuki.values.yaml.FolderOnDisk;
+import dev.tasuki.values.yaml.PackedFolder.Kind;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -10,7 +12,6 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A checkout on disk, seen as Git sees it: a link is not followed, and a submodule has no files.
@@ -34,25 +35,26 @@ record CheckoutTree(Path root) implements BranchFiles.Tree {
           @Override
           public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
             if (!folder.equals(real) && Files.exists(folder.resolve(GIT))) {
-              found.add(entry(real, folder, false));
+              found.add(entry(real, folder, Kind.OTHER));
               return FileVisitResult.SKIP_SUBTREE;
             }
             return folder.endsWith(GIT) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
           }
 
           @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            found.add(entry(real, file, attributes.isRegularFile()));
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
+              throws IOException {
+            found.add(entry(real, file, FolderOnDisk.kindOf(file)));
             return found.size() < most ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
           }
         });
     return List.copyOf(found);
   }
 
-  private static BranchFiles.Entry entry(Path root, Path file, boolean regular) {
+  private static BranchFiles.Entry entry(Path root, Path file, Kind kind) {
     return new BranchFiles.Entry(
         root.relativize(file).toString().replace(File.separatorChar, '/'),
-        regular,
-        most -> Files.size(file) > most ? Optional.empty() : Optional.of(Files.readAllBytes(file)));
+        kind,
+        most -> FolderOnDisk.content(file, most));
   }
 }

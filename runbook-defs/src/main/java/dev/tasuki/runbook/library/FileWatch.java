@@ -1,14 +1,18 @@
 package dev.tasuki.runbook.library;
 
 import dev.tasuki.values.problem.Problems;
+import dev.tasuki.values.yaml.FolderOnDisk;
+import dev.tasuki.values.yaml.PackedFolder;
 import dev.tasuki.values.yaml.SourceText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Notices that a YAML file, or a script that one names, was written, made or removed. */
+/** Notices that a YAML file, or a script or folder that one names, was written, made or removed. */
 public final class FileWatch {
   /** The system property by which {@code tasuki up} has its starter follow the folders. */
   public static final String RELOAD = "tasuki.reload-runbooks";
@@ -82,9 +86,23 @@ public final class FileWatch {
       searched = Map.copyOf(files);
       scripts = scriptsOf(files.keySet());
     }
-    for (Path script : scripts) {
+    for (Path script : withFolders(scripts)) {
       // The time is zero while the file is missing.
       files.put(script, FileTime.fromMillis(script.toFile().lastModified()));
+    }
+    return files;
+  }
+
+  private static List<Path> withFolders(List<Path> named) throws IOException {
+    List<Path> files = new ArrayList<>(named);
+    for (Path one : named) {
+      try {
+        if (PackedFolder.isPath(one.toString())) {
+          files.addAll(new FolderOnDisk(one.resolveSibling("").toRealPath()).files());
+        }
+      } catch (FileSystemException unreadable) {
+        // The files count as removed, and whoever loads the runbook reports the reason.
+      }
     }
     return files;
   }

@@ -5,8 +5,10 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.FilesBeside;
+import dev.tasuki.values.yaml.PackedFolder;
 import dev.tasuki.values.yaml.SourceText;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,6 +96,19 @@ public record RunbookFiles(
       return commit.map(BranchCommit::text);
     }
     return Optional.of(bundle.get().text() + commit.map(at -> ", in " + at.text()).orElse(""));
+  }
+
+  /** The carried folders, by their digests. */
+  public Map<String, PackedFolder> folders() {
+    Map<String, PackedFolder> folders = new HashMap<>();
+    texts()
+        .forEach((path, text) -> {
+          if (PackedFolder.isPath(path)) {
+            PackedFolder folder = new PackedFolder(text);
+            folders.put(folder.digest(), folder);
+          }
+        });
+    return folders;
   }
 
   /** The text of every file and script, by its name. */

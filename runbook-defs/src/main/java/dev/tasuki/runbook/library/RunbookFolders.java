@@ -38,11 +38,12 @@ public final class RunbookFolders {
   /** The files of a folder that are loaded from it. */
   public static List<Path> files(Path folder, Problems problems) {
     try (Stream<Path> files = Files.walk(folder, DEEPEST)) {
-      return files
-          .filter(RunbookFolders::isRunbook)
-          .filter(file -> !isCopyOfKubernetes(folder.relativize(file)))
-          .sorted()
-          .toList();
+      return notCarried(
+          files
+              .filter(RunbookFolders::isRunbook)
+              .filter(file -> !isCopyOfKubernetes(folder.relativize(file)))
+              .sorted()
+              .toList());
     } catch (IOException | UncheckedIOException e) {
       problems.add(
           Problem.error(
@@ -52,6 +53,16 @@ public final class RunbookFolders {
               .withHint(Text.of("folder.unreadable.hint")));
       return List.of();
     }
+  }
+
+  /** These YAML files, without those in a folder that one of them carries. */
+  public static List<Path> notCarried(List<Path> files) {
+    // Whoever loads a file reports its problems.
+    CarriedFolders carried =
+        new CarriedFolders(
+            files.stream().map(Path::toString).toList(),
+            file -> SourceText.read(Path.of(file), new Problems()));
+    return files.stream().filter(file -> !carried.contain(file.toString())).toList();
   }
 
   private static boolean isRunbook(Path file) {

@@ -67,7 +67,8 @@ public final class Linker {
     BlockCopies copies = new BlockCopies(file, directory, catalogue, problems);
     ParsedRunbook parsed =
         RolesFilled.of(TypedInputs.of(copies.copy(), catalogue, directory), roles);
-    return new Copied(DefaultLock.added(parsed, catalogue), copies.blocks(), problems);
+    return new Copied(
+        DefaultLock.added(FolderGiven.of(parsed, problems), catalogue), copies.blocks(), problems);
   }
 
   public Directory directory() {

@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.parse;
 
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.catalogue.script.ScriptFolder;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.GuardUse;
@@ -59,6 +60,7 @@ final class RunbookParser {
     top.skip(LimitsParser.KEY);
     top.skip(Skeletons.EXTENDS);
     top.skip(Skeletons.FILL);
+    top.skip(ScriptFolder.KEY);
     var _ = top.text(DefaultRegion.KEY);
     Optional<String> summary = top.text("summary");
     Optional<Boolean> draft = top.bool("draft");

@@ -1,6 +1,8 @@
 package dev.tasuki.runbook.pinned;
 
 import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.script.ScriptFolder;
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runbook.definition.GuardDefinition;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
@@ -87,6 +89,18 @@ public record PinnedRunbook(
                 || (step instanceof Step.Action call
                     && (call.risk().isPresent()
                         || facts(call.action(), call.with()).risk().changes())));
+  }
+
+  /** The folders that it and its children carry. */
+  public List<ScriptFolder> folders() {
+    return Stream.concat(Stream.of(definition), runbooks.values().stream())
+        .flatMap(runbook -> Outline.of(runbook).placedSteps().stream())
+        .flatMap(placed ->
+            placed.step() instanceof Step.Action call && ScriptRules.applyTo(call.action())
+                ? ScriptFolder.among(call.with()).stream()
+                : Stream.empty())
+        .distinct()
+        .toList();
   }
 
   /** Its own settings, then those of its children. */

@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.runner;
 
 import dev.tasuki.catalogue.script.ScriptCode;
+import dev.tasuki.catalogue.script.ScriptFolder;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.outline.PlacedStep;
@@ -46,9 +47,18 @@ public record RunnerCall(
     return path.stream().anyMatch(placed -> placed.step().head().onFailure() == OnFailure.CONTINUE);
   }
 
-  /** The digest that the operator has to list; absent if an approval covers the call. */
+  /**
+   * The digest that the operator has to list; absent if an approval covers the call, or if only the
+   * run knows its folder.
+   */
   public Optional<String> ungatedDigest() {
-    return gated ? Optional.empty() : WrittenScript.of(action, with).map(ScriptCode::digest);
+    return gated || unpinnedFolder().isPresent()
+        ? Optional.empty()
+        : WrittenScript.of(action, with).map(ScriptCode::digest);
+  }
+
+  Optional<ScriptFolder> unpinnedFolder() {
+    return ScriptFolder.among(with).filter(folder -> !folder.pinned());
   }
 
   /** Absent if the input is left out, or has an expression. */

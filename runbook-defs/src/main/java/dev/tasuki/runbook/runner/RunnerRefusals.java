@@ -2,6 +2,7 @@ package dev.tasuki.runbook.runner;
 
 import dev.tasuki.catalogue.script.PreviewScript;
 import dev.tasuki.catalogue.script.RunScript;
+import dev.tasuki.catalogue.script.ScriptFolder;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.runner.RunnerIdentity;
@@ -49,6 +50,9 @@ public final class RunnerRefusals {
     if (ScriptRules.carriesFiles(call.with())) {
       check(RunScript.FILES, rules::checkCarriesFiles);
     }
+    if (call.with().containsKey(ScriptFolder.KEY)) {
+      check("script", rules::checkCarriesFolder);
+    }
     if (call.isKnown("host")) {
       check("host", () -> rules.host(call.literal("host")));
     }
@@ -66,6 +70,9 @@ public final class RunnerRefusals {
     // A listed digest is of no use to a script that has no identity.
     if (hasIdentity && !asksForApproval()) {
       call.ungatedDigest().ifPresent(digest -> check("script", () -> checkUngated(rules, digest)));
+      call.unpinnedFolder()
+          .filter(_ -> !call.gated())
+          .ifPresent(folder -> check("script", () -> rules.checkMayBeListed(folder)));
     }
   }
 

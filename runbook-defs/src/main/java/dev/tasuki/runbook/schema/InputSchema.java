@@ -12,6 +12,7 @@ import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.ContractSchema.Input;
 import dev.tasuki.catalogue.script.DeclaredOutput;
 import dev.tasuki.catalogue.script.ListHosts;
+import dev.tasuki.catalogue.script.ScriptFolder;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runbook.parse.shortform.ScriptDefaults;
 import dev.tasuki.runbook.script.LiteralInputs;
@@ -90,6 +91,15 @@ final class InputSchema {
     return keys;
   }
 
+  /** A step can only leave out the folder of its runbook. */
+  static Map<String, Object> withoutFolder() {
+    return schema(
+        "description",
+        "With null, the scripts here get no copy of the runbook's folder.",
+        "type",
+        "null");
+  }
+
   /** A script may stand in a file, and the names of its variables are never computed. */
   private static Map<String, Object> script(String action, List<Input> inputs) {
     Map<String, Object> properties = new LinkedHashMap<>();
@@ -115,6 +125,7 @@ final class InputSchema {
         }
       });
     }
+    properties.put(ScriptFolder.KEY, withoutFolder());
     Map<String, Object> fields = object("Inputs of " + action + ".", List.of(), properties);
     fields.put("not", required("script", "file"));
     return fields;

@@ -17,6 +17,7 @@ import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.tasuki.catalogue.Catalogue;
+import dev.tasuki.catalogue.script.ScriptFolder;
 import dev.tasuki.runbook.definition.PhaseName;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.Keywords;
@@ -100,6 +101,7 @@ public final class LanguageSchema {
             "How long it may work, not counting waits, approvals, forms and holds; then it is held before its next"
                 + " change. 2h if left out."));
     keys.putAll(InputSchema.scriptDefaults());
+    keys.put(ScriptFolder.KEY, folder());
     keys.put("parameters", parameters());
     keys.put("limits", limits());
     keys.put("triggers", list("What starts it without a person.", ref("trigger")));
@@ -163,6 +165,20 @@ public final class LanguageSchema {
             "steps",
             list("The body of the runbooks that extend it.", ref("partialStep")));
     definitions.put("skeleton", object(meaning, List.of("skeleton", "steps"), keys));
+  }
+
+  private static Map<String, Object> folder() {
+    Map<String, Object> keys = new LinkedHashMap<>();
+    keys.put("repository", text("A repository of tasuki.yml."));
+    keys.put("commit", text("A commit's full id, a branch, a tag, or ${params.NAME}."));
+    keys.put("path", text("The folder in it; the whole repository if left out."));
+    return schema(
+        "description",
+        "Every script starts in a fresh copy of this folder.",
+        "anyOf",
+        List.of(
+            text("A folder below that of this file."),
+            object("A folder of a commit.", List.of("repository", "commit"), keys)));
   }
 
   private void part(FileKind kind) {

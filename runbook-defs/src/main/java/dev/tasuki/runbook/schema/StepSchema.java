@@ -14,6 +14,7 @@ import static dev.tasuki.runbook.schema.SchemaParts.whole;
 import static dev.tasuki.runbook.schema.SchemaParts.word;
 
 import dev.tasuki.catalogue.script.RunScript;
+import dev.tasuki.catalogue.script.ScriptFolder;
 import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.runbook.parse.StepKey;
 import dev.tasuki.runbook.parse.StepKind;
@@ -46,6 +47,7 @@ final class StepSchema {
       }
     }
     properties.putAll(InputSchema.scriptDefaults());
+    properties.put(ScriptFolder.KEY, InputSchema.withoutFolder());
     properties.put(
         ShortForms.SUCCEEDS_WITHIN,
         duration("Repeats a script.read until it exits with 0, for at most this long."));

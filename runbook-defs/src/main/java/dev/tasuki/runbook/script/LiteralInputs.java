@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.script;
 
 import dev.tasuki.catalogue.script.ScriptCode;
+import dev.tasuki.catalogue.script.ScriptFolder;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.parse.FileKind;
@@ -55,7 +56,7 @@ public final class LiteralInputs {
         Skeletons.expanded(each(layers, LiteralInputs::withFiles)),
         file ->
             rewritten(
-                withFiles(asTyped(ShortForms.expanded(file))),
+                withFiles(asTyped(NamedFolder.loaded(ShortForms.expanded(file)))),
                 with -> each(strict(with), LiteralInputs::escaped)));
   }
 
@@ -137,6 +138,10 @@ public final class LiteralInputs {
   }
 
   private static Entry fromFile(YamlFile file, Mapping with, Entry key, Problems problems) {
+    if (key.name().equals(ScriptFolder.KEY) && !(key.value() instanceof YamlNode.Nothing)) {
+      problems.error(RunbookError.KEY_MISPLACED, key.key().place(), Text.of("carried.misplaced"));
+      return new Entry(key.key(), new YamlNode.Nothing(key.value().place()));
+    }
     String input = FILE_KEYS.get(key.name());
     if (input == null) {
       return key;
@@ -158,8 +163,8 @@ public final class LiteralInputs {
   }
 
   private static Optional<String> read(FilesBeside files, Scalar written, Problems problems) {
-    String path = written.text().replaceFirst("^\\./", "");
-    if (path.contains("${") || !Stream.of(path.split("/", -1)).allMatch(NAME.asMatchPredicate())) {
+    String path = pathBelow(written.text()).orElse("");
+    if (path.isEmpty()) {
       problems.error(RunbookError.INPUT_INVALID, written.place(), Text.of("script-step.file.path"));
       return Optional.empty();
     }
@@ -177,6 +182,14 @@ public final class LiteralInputs {
           Text.of("script-step.file.unreadable", path, problem.text()).then(problem.hintText()));
     }
     return text.map(LineEnds::ofFile);
+  }
+
+  /** The path without a leading "./"; empty unless it is fixed, and leads below the folder. */
+  static Optional<String> pathBelow(String written) {
+    String path = written.replaceFirst("^\\./", "");
+    return path.contains("${") || !Stream.of(path.split("/", -1)).allMatch(NAME.asMatchPredicate())
+        ? Optional.empty()
+        : Optional.of(path);
   }
 
   private static Scalar replaced(Scalar scalar, String text) {

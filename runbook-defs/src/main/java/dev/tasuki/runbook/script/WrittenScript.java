@@ -3,6 +3,7 @@ package dev.tasuki.runbook.script;
 import dev.tasuki.catalogue.script.CalledFiles;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptCode;
+import dev.tasuki.catalogue.script.ScriptFolder;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runs.view.asked.ShownScript;
@@ -34,7 +35,8 @@ public final class WrittenScript {
                 text(with, "interpreter"),
                 text(with, "probe"),
                 ScriptCode.variables(names(with, "env"), names(with, RunScript.FILES)),
-                names(with, "secrets")));
+                names(with, "secrets"),
+                ScriptFolder.among(with).map(ScriptFolder::content)));
   }
 
   /**

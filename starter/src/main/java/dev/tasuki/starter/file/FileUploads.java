@@ -1,5 +1,6 @@
 package dev.tasuki.starter.file;
 
+import dev.tasuki.catalogue.script.ScriptFolder;
 import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.RunEntries;
@@ -16,6 +17,7 @@ import dev.tasuki.values.type.FileReference;
 import io.micronaut.scheduling.annotation.Scheduled;
 import jakarta.inject.Singleton;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -94,6 +96,10 @@ public final class FileUploads {
   /** Makes the files of a checked start those of its run, and part of its evidence. */
   public void handOver(RunStart start) {
     keep(start);
+    for (ScriptFolder named : start.runbook().pin().folders()) {
+      Optional.ofNullable(start.runbook().folders().get(named.digest()))
+          .ifPresent(store::putFolder);
+    }
     for (RunFile given : RunFile.among(start.parameters())) {
       store.grant(given.reference(), FileHolder.startedWith(start.id()));
       journal.keep(

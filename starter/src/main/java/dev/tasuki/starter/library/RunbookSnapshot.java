@@ -15,12 +15,14 @@ import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.plan.HighestRisk;
 import dev.tasuki.runbook.trigger.TriggerMatcher;
 import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.yaml.PackedFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -57,6 +59,7 @@ public record RunbookSnapshot(
    */
   public static RunbookSnapshot of(Library library, RunbookFiles files, Locale language) {
     SortedMap<String, StartableRunbook> runbooks = new TreeMap<>();
+    Map<String, PackedFolder> folders = files.folders();
     library
         .runbooks()
         .forEach((id, runbook) -> {
@@ -68,7 +71,8 @@ public record RunbookSnapshot(
                     Suppliers.memoize(() -> checked.definition(language.getLanguage())),
                     Suppliers.memoize(() -> checked.pin(language.getLanguage())),
                     () -> List.copyOf(variants),
-                    files.origin()));
+                    files.origin(),
+                    folders));
           }
           runbooks.put(id, variants.getFirst());
         });
@@ -121,7 +125,8 @@ public record RunbookSnapshot(
       Supplier<RunbookDefinition> translated,
       Supplier<PinnedRunbook> pinned,
       Supplier<List<StartableRunbook>> all,
-      Optional<String> origin)
+      Optional<String> origin,
+      Map<String, PackedFolder> folders)
       implements StartableRunbook {
     @Override
     public RunbookDefinition definition() {

@@ -9,7 +9,9 @@ import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.pinned.SettingScope;
 import dev.tasuki.runbook.trigger.TriggerMatcher;
 import dev.tasuki.runs.start.Target;
+import dev.tasuki.values.yaml.PackedFolder;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -53,6 +55,11 @@ public interface StartableRunbook {
   /** The commit or bundle that it was loaded with, also where it is a shipped one behind them. */
   default Optional<String> origin() {
     return Optional.empty();
+  }
+
+  /** The folders that were loaded with it, by their digests. */
+  default Map<String, PackedFolder> folders() {
+    return Map.of();
   }
 
   /** The highest risk of its actions, as a word. */

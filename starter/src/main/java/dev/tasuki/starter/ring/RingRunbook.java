@@ -21,9 +21,11 @@ import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
+import dev.tasuki.values.yaml.PackedFolder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -213,6 +215,11 @@ public final class RingRunbook implements StartableRunbook {
   @Override
   public Optional<String> origin() {
     return each.origin();
+  }
+
+  @Override
+  public Map<String, PackedFolder> folders() {
+    return each.folders();
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.tasuki.starter.standing;
 import com.google.common.base.Throwables;
 import dev.tasuki.catalogue.script.CalledFiles;
 import dev.tasuki.catalogue.script.RunScript;
+import dev.tasuki.catalogue.script.ScriptFolder;
 import dev.tasuki.protocol.standing.BindingSurvey;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
@@ -41,6 +42,9 @@ record WorkerSurvey(WorkflowClient client, Signer signer, Clock clock) {
       Step.Action action = GatedSteps.action(placed);
       if (action.with().containsKey(RunScript.UNBOUND)) {
         throw TermsBuilder.wrong(Text.of("standing.waived", action.name()));
+      }
+      if (ScriptFolder.among(action.with()).filter(folder -> !folder.pinned()).isPresent()) {
+        throw TermsBuilder.wrong(Text.of("carried.no-standing"));
       }
       SortedMap<String, Object> known = known(action);
       boolean placeIsKnown =

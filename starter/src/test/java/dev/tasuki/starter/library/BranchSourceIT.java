@@ -12,6 +12,8 @@ import dev.tasuki.runbook.library.Bundle;
 import dev.tasuki.runbook.library.BundleFile;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.yaml.FolderOnDisk;
+import dev.tasuki.values.yaml.PackedFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,6 +122,31 @@ class BranchSourceIT {
       git.commit(Map.of(MINE, runbook("mine", "Third")));
       assertThat(runbooks.reload("aiko").runbooks().added()).containsExactly("other");
       assertThat(runbooks.state().problem()).isEmpty();
+    }
+  }
+
+  @Test
+  void aCarriedFolderIsTheSameInTheCommitInACheckoutAndAfterARestart() throws IOException {
+    Files.createDirectories(git.file("runbooks/stack"));
+    Files.createSymbolicLink(git.file("runbooks/stack/link"), Path.of("site.yml"));
+    Path tool = Files.write(git.file("runbooks/stack/道具"), new byte[] {0, -1});
+    assertThat(tool.toFile().setExecutable(true)).isTrue();
+    git.commit(
+        Map.of(
+            MINE,
+            "runbook: scripted\nfolder: stack\nrunner: hosts\nsteps: [script.read: ls]",
+            "runbooks/stack/site.yml",
+            "- hosts: all",
+            "runbooks/stack/.terraform.lock.hcl",
+            ""));
+    PackedFolder onDisk = new FolderOnDisk(git.file("runbooks/stack")).packed();
+    assertThat(BranchFiles.ofCheckout(git.file(""), configuration("")).folders())
+        .containsValue(onDisk);
+    for (boolean down : List.of(false, true)) {
+      git.setDown(down);
+      try (LibraryRunbooks runbooks = starter()) {
+        assertThat(runbooks.get("scripted").folders()).containsValue(onDisk);
+      }
     }
   }
 

@@ -14,6 +14,7 @@ import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.recipient.TaskHandler;
 import dev.tasuki.activities.script.output.ScriptRecorder;
 import dev.tasuki.activities.script.run.ScriptFiles;
+import dev.tasuki.activities.script.run.ScriptFolders;
 import dev.tasuki.activities.script.run.ScriptPlaces;
 import dev.tasuki.activities.script.run.ScriptServices;
 import dev.tasuki.activities.script.secret.HandedSecrets;
@@ -332,7 +333,8 @@ final class SimulatedWorker {
                 places,
                 NO_SECRETS,
                 ScriptRecorder.NONE,
-                FILES)
+                FILES,
+                ScriptFolders.besideRunbooks(FileStore.NONE))
             .handlers(0));
     Trust trust =
         new Trust(

@@ -87,8 +87,12 @@ public final class ScriptHandler<I extends Record & ScriptInput, O>
   @Override
   public List<BoundPart> calledFiles(Supplier<I> decoded, Attempt attempt) {
     I input = decoded.get();
-    return new CalledFileDigests(input, attempt)
-        .forApproval(() -> new ScriptSession(services, input, attempt));
+    List<BoundPart> parts =
+        new ArrayList<>(
+            new CalledFileDigests(input, attempt)
+                .forApproval(() -> new ScriptSession(services, input, attempt)));
+    input.folder().ifPresent(folder -> parts.addAll(services.folders().bound(folder, attempt)));
+    return parts;
   }
 
   @Override

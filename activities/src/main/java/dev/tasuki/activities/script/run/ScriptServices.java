@@ -15,7 +15,8 @@ public record ScriptServices(
     ScriptPlaces places,
     ScriptSecrets secrets,
     ScriptRecorder recorder,
-    ScriptFiles files) {
+    ScriptFiles files,
+    ScriptFolders folders) {
   /** The handlers of the actions that run a script. */
   public List<ActionHandler<?, ?>> handlers() {
     return handlers(ScriptSlots.WATCHERS);

@@ -16,6 +16,7 @@ import dev.tasuki.activities.script.secret.StepSecrets;
 import dev.tasuki.catalogue.answer.CredentialMasking;
 import dev.tasuki.catalogue.script.Preview;
 import dev.tasuki.catalogue.script.PreviewScript;
+import dev.tasuki.catalogue.script.ScriptFolder;
 import dev.tasuki.catalogue.script.ScriptInput;
 import dev.tasuki.configuration.runner.JobRunner;
 import dev.tasuki.configuration.runner.LocalRunner;
@@ -38,6 +39,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -79,6 +81,11 @@ final class ScriptSession implements AutoCloseable {
     services.secrets().check(input.secrets(), grant.runner(), attempt);
     services.recorder().check(input.declaredOutputs());
     var _ = files();
+    input.folder().ifPresent(this::folderDigest);
+  }
+
+  private String folderDigest(ScriptFolder folder) {
+    return services.folders().digest(folder, attempt);
   }
 
   private Map<String, CarriedFile> files() {
@@ -158,6 +165,8 @@ final class ScriptSession implements AutoCloseable {
   Map<String, String> details(PlaceDescription description) {
     Map<String, String> details = new LinkedHashMap<>(description.details());
     grant.runner().place().encoding().ifPresent(name -> details.put("encoding", name));
+    // The script starts in its copy of the folder instead.
+    input.folder().ifPresent(_ -> details.remove("directory"));
     return details;
   }
 
@@ -166,7 +175,7 @@ final class ScriptSession implements AutoCloseable {
   }
 
   void checkApproved() {
-    services.access().checkApproved(grant, input, attempt);
+    services.access().checkApproved(grant, input, attempt, this::folderDigest);
   }
 
   void start(ScriptHandle handle, List<String> interpreter, String text, Duration timeLimit) {
@@ -178,7 +187,10 @@ final class ScriptSession implements AutoCloseable {
     new CalledFileDigests(input, attempt).check(place, handle.reservation());
     StepSecrets secrets = secrets();
     Stream.of(Map.of("script", text), input.env(), secrets.values()).forEach(this::checkEncodable);
-    Map<String, CarriedFile> files = files();
+    Map<String, CarriedFile> files = new TreeMap<>(files());
+    input
+        .folder()
+        .ifPresent(it -> files.put(ScriptLaunch.FOLDER, services.folders().archive(it, attempt)));
     Map<String, String> variables = new LinkedHashMap<>(input.env());
     // The variable of an optional file that was not given is empty.
     Sets.difference(input.files().keySet(), files.keySet())

@@ -2,6 +2,7 @@ package dev.tasuki.activities.script.shell;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.tasuki.activities.script.CarriedFile;
 import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.Reservation;
 import dev.tasuki.activities.script.ReturnedFile;
@@ -98,7 +99,15 @@ public final class ShellPlace implements ScriptPlace {
 
   @Override
   public void start(Reservation reservation, ScriptLaunch script, Runnable fence) {
-    script.files().forEach((variable, file) -> transfers.send(reservation, variable, file));
+    script
+        .files()
+        .forEach((variable, file) -> {
+          if (variable.equals(ScriptLaunch.FOLDER)) {
+            unpack(reservation, file);
+          } else {
+            transfers.send(reservation, variable, file);
+          }
+        });
     ShellResult result = shell.run(requests.start(reservation, script), REQUEST_TIME, fence);
     // A shell's errors may quote this request, with its secrets, so they are not passed on.
     Optional<ShellAnswer> answer = ShellAnswer.of(result);
@@ -107,6 +116,19 @@ public final class ShellPlace implements ScriptPlace {
           RunbookError.OUTCOME_UNKNOWN, Text.of("shell.start-unconfirmed", result.exitStatus()));
     }
     checkAccepted(answer.get());
+  }
+
+  /** Sends the archive only if the place does not have it unaltered. */
+  private void unpack(Reservation reservation, CarriedFile archive) {
+    byte[] request = requests.unpack(reservation, archive.reference());
+    if (ask(request, Duration.ZERO).value("archive").isEmpty()) {
+      return;
+    }
+    transfers.send(reservation, ScriptLaunch.FOLDER, archive);
+    if (ask(request, Duration.ZERO).value("archive").isPresent()) {
+      throw new RunbookException(
+          RunbookError.TARGET_INVALID, Text.of("shell.file.differs", archive.reference().name()));
+    }
   }
 
   @Override

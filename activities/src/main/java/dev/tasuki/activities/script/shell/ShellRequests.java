@@ -41,6 +41,7 @@ final class ShellRequests {
   private static final String OBSERVE = functions("observe.sh");
   private static final String SUPERVISOR = functions("supervisor.sh");
   private static final String FILES = functions("files.sh");
+  private static final String ARCHIVES = functions("archives.sh");
   private static final String LAUNCH = functions("launch.sh");
 
   /** It replaces functions of the other files, and so comes after them. */
@@ -93,6 +94,7 @@ final class ShellRequests {
         "start",
         about(reservation)
             .set("_interpreter", script.interpreter().getFirst())
+            .set("_carried", script.files().containsKey(ScriptLaunch.FOLDER) ? "yes" : "")
             .set("_supervision", supervision.text()));
   }
 
@@ -140,6 +142,15 @@ final class ShellRequests {
         .set("_number", number);
   }
 
+  byte[] unpack(Reservation reservation, FileReference archive) {
+    return request(
+        "unpack",
+        about(reservation, FILES, ARCHIVES)
+            .set("_variable", ScriptLaunch.FOLDER)
+            .set("_name", archive.name())
+            .set("_digest", archive.digest().substring("sha256:".length())));
+  }
+
   byte[] stop(Reservation reservation) {
     return request("stop", about(reservation, PROCESSES, OBSERVE));
   }
@@ -159,6 +170,10 @@ final class ShellRequests {
                     .formatted(
                         checked(VARIABLE, name),
                         quote("/given/" + name + "/" + file.reference().name()))));
+    if (script.files().containsKey(ScriptLaunch.FOLDER)) {
+      // The request has entered the copy, and the variable names that instead of the archive.
+      launch.add(ScriptLaunch.FOLDER + "=$PWD");
+    }
     script.variables().forEach((name, value) -> launch.add(export(name, value)));
     script.secrets().forEach((name, value) -> launch.add(export(name, value)));
     String interpreter =

@@ -27,6 +27,7 @@ receive_piece() {
 }
 
 check_returned() {
+  if [ -e "$_dir/folder" ]; then read -r _copy <"$_dir/folder" && cd "$_copy" || return 1; fi
   [ -x . ] || cd "${HOME:-/}" 2>/dev/null || cd / || return 1
   [ -e "$_path" ] || refuse file-missing "$_output"
   [ -f "$_path" ] && [ -r "$_path" ] || refuse file-unreadable "$_output"

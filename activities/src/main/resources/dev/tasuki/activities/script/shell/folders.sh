@@ -128,6 +128,10 @@ start() {
   locate || return 0
   # sudo keeps the working directory, even if the new user cannot enter it.
   [ -x . ] || cd "${HOME:-/}" 2>/dev/null || cd / || return 1
+  if [ -n "$_carried" ] && ! { read -r _copy <"$_dir/folder" && cd "$_copy"; } 2>/dev/null; then
+    if revoke; then refuse directory; fi
+    return 0
+  fi
   if ! command -v "$_interpreter" >/dev/null; then
     if revoke; then refuse interpreter "$_interpreter"; fi
     return 0
@@ -148,8 +152,12 @@ start() {
   if [ -n "$_failure" ] && revoke; then refuse directory; fi
 }
 
+# It also removes the archives of archives.sh that no script has used for a day.
 clean_up() {
   locate || return 0
+  for _kept in "${_dir%/*}"/archive.*; do
+    [ ! -e "$_kept" ] || find "$_kept" -mtime +0 -exec rm -f {} + 2>/dev/null
+  done
   # A process that the script left behind may be adding a file just now.
   rm -rf "$_dir" 2>/dev/null || rm -rf "$_dir"
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.catalogue.script;
 
+import com.google.common.io.Files;
 import dev.tasuki.catalogue.shell.ShellCommand;
 import dev.tasuki.catalogue.shell.ShellReader;
 import java.util.HashMap;
@@ -66,7 +67,8 @@ public final class CalledFiles {
           Map.entry("make(?!.* (-[fC]|--(file|dir|version)))( .*)?", "Makefile"),
           Map.entry("just( .*)?", "justfile"),
           Map.entry("(npm|pnpm|yarn) (run|start)( .*)?", "package.json"),
-          Map.entry("(terraform|tofu) (apply|destroy)( .*)?", "*.tf"));
+          Map.entry(
+              "(terraform|tofu) (apply|destroy)(?!.* \\$\\{?TASUKI_PREVIEW}?$)( .*)?", "*.tf"));
 
   private static final Pattern RELATIVE =
       Pattern.compile("\\.\\.?/.*|[\\p{L}\\p{N}_.*][^:=()\\n]*");
@@ -105,10 +107,26 @@ public final class CalledFiles {
     CalledFiles files = new CalledFiles();
     files.variables.put("HOME", HOME);
     code.givenFiles().forEach(name -> files.variables.put(name, "/dev/" + name));
+    code.folder().ifPresent(_ -> files.variables.put("TASUKI_FOLDER", START));
     files.variables.putAll(env);
     files.script(code.command(), code.script());
     code.probe().ifPresent(probe -> files.script(code.probeCommand(), probe));
+    if (code.folder().isPresent()) {
+      files.dropCarried();
+    }
     return files;
+  }
+
+  /** The folder's digest binds what lies in it. What lies around its copy is not known. */
+  private void dropCarried() {
+    for (String path : List.copyOf(found)) {
+      if (path.startsWith(START)) {
+        found.remove(path);
+        if (!Files.simplifyPath(path).startsWith(START)) {
+          unbindable.add(path);
+        }
+      }
+    }
   }
 
   /**

@@ -45,7 +45,8 @@ public final class PreviewScript {
       @SameAs(RunScript.Input.class) Map<String, String> secrets,
       @SameAs(RunScript.Input.class) Map<String, String> files,
       @SameAs(RunScript.Input.class) List<Long> exitCodes,
-      @SameAs(RunScript.Input.class) Optional<String> unbound)
+      @SameAs(RunScript.Input.class) Optional<String> unbound,
+      @SameAs(RunScript.Input.class) Optional<ScriptFolder> folder)
       implements ScriptInput {
     public Input {
       env = Collections.unmodifiableSortedMap(new TreeMap<>(env));

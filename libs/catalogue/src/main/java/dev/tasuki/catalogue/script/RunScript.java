@@ -165,7 +165,12 @@ public final class RunScript {
               value =
                   "The result of a `script.preview`. The approval request shows it, and the script gets its file as `$TASUKI_PREVIEW`.",
               example = "\"${steps.plan}\"")
-          Optional<Preview> preview)
+          Optional<Preview> preview,
+      @Describe(
+              value = "The runbook's `folder`, which Tasuki fills in. `null` leaves it out.",
+              example = "null")
+          @Constant
+          Optional<ScriptFolder> folder)
       implements ScriptInput {
     public Input {
       env = Collections.unmodifiableSortedMap(new TreeMap<>(env));

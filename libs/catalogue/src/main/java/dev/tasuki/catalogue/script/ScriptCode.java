@@ -11,13 +11,15 @@ import java.util.stream.Stream;
  *
  * @param variables see {@link #variables(Collection, Collection)}
  * @param secrets the names under {@code secrets}
+ * @param folder the {@link ScriptFolder#content} in which it starts
  */
 public record ScriptCode(
     String script,
     Optional<String> interpreter,
     Optional<String> probe,
     List<String> variables,
-    List<String> secrets) {
+    List<String> secrets,
+    Optional<String> folder) {
   /**
    * The interpreter that a definition names for a {@link StrictScript}. It is filled in when a
    * runbook is loaded, so digests cover it, and a run that began without it goes on without it.
@@ -27,6 +29,16 @@ public record ScriptCode(
   public ScriptCode {
     variables = variables.stream().sorted().toList();
     secrets = secrets.stream().sorted().toList();
+  }
+
+  /** Code without a folder. */
+  public ScriptCode(
+      String script,
+      Optional<String> interpreter,
+      Optional<String> probe,
+      List<String> variables,
+      List<String> secrets) {
+    this(script, interpreter, probe, variables, secrets, Optional.empty());
   }
 
   /**
@@ -47,8 +59,9 @@ public record ScriptCode(
 
   /** Operators list this digest in {@code tasuki.yml}, so its formula must never change. */
   public String digest() {
-    return Json.digest(
-        List.of(script, interpreter.orElse(""), probe.orElse(""), variables, secrets));
+    Stream<Object> code =
+        Stream.of(script, interpreter.orElse(""), probe.orElse(""), variables, secrets);
+    return Json.digest(Stream.concat(code, folder.stream()).toList());
   }
 
   /** The program and its arguments, to which the path of the script's file is appended. */
@@ -74,7 +87,14 @@ public record ScriptCode(
 
   /** The same code as releases up to 0.6.0 have loaded it. */
   public ScriptCode withoutStrictness() {
-    return isStrict() ? new ScriptCode(script, Optional.empty(), probe, variables, secrets) : this;
+    return isStrict()
+        ? new ScriptCode(script, Optional.empty(), probe, variables, secrets, folder)
+        : this;
+  }
+
+  /** The same code in a folder with this content. */
+  public ScriptCode in(String content) {
+    return new ScriptCode(script, interpreter, probe, variables, secrets, Optional.of(content));
   }
 
   /** The probe, unless it names its own interpreter. */

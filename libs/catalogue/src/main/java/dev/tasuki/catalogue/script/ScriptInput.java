@@ -41,6 +41,8 @@ public sealed interface ScriptInput permits PreviewScript.Input, ReadScript.Inpu
 
   Optional<String> unbound();
 
+  Optional<ScriptFolder> folder();
+
   /** The preview of the change that this script makes. */
   default Optional<Preview> preview() {
     return Optional.empty();
@@ -56,7 +58,8 @@ public sealed interface ScriptInput permits PreviewScript.Input, ReadScript.Inpu
         interpreter(),
         probe(),
         ScriptCode.variables(env().keySet(), files().keySet()),
-        List.copyOf(secrets().keySet()));
+        List.copyOf(secrets().keySet()),
+        folder().map(ScriptFolder::content));
   }
 
   /** The files by variable, without the optional ones that were not given. */

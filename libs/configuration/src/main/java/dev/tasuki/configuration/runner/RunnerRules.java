@@ -1,5 +1,6 @@
 package dev.tasuki.configuration.runner;
 
+import dev.tasuki.catalogue.script.ScriptFolder;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
@@ -215,6 +216,12 @@ public record RunnerRules(Runner runner) {
     }
   }
 
+  public void checkCarriesFolder() {
+    if (runner.place() instanceof SsmRunner) {
+      throw refused(Text.of("runner.carries-no-folder", runner.name()));
+    }
+  }
+
   /** Checks that a reading script may have this identity although nobody has approved it. */
   public void checkUngatedRead(RunnerIdentity identity) {
     if (!identity.reads()) {
@@ -226,6 +233,29 @@ public record RunnerRules(Runner runner) {
   public void checkUngated(String digest) {
     if (!runner.trustsAuthors() && !runner.ungated().contains(digest)) {
       throw refused(Text.of("runner.script.unapproved", runner.name(), digest));
+    }
+  }
+
+  /** A commit that the requester chooses never runs without an approval. */
+  public void checkNotChosen(ScriptFolder folder) {
+    if (!folder.parameter().isEmpty()) {
+      throw refused(Text.of("runner.folder.chosen", folder.parameter()));
+    }
+  }
+
+  /** Trusting the authors does not cover the folder of a branch, which others can change. */
+  public void checkListed(ScriptFolder folder, String digest) {
+    if (!runner.ungated().contains(digest)) {
+      throw refused(
+          Text.of("runner.folder.unlisted", runner.name(), shown(folder.commit()), digest));
+    }
+  }
+
+  /** The same before the branch has been read, when any listed digest may be the right one. */
+  public void checkMayBeListed(ScriptFolder folder) {
+    checkNotChosen(folder);
+    if (runner.ungated().stream().noneMatch(digest -> digest.startsWith("sha256:"))) {
+      throw refused(Text.of("runner.folder.moving", runner.name(), shown(folder.commit())));
     }
   }
 

@@ -21,6 +21,9 @@ public record BoundPart(String kind, String name, String target, String host, St
   public static final String ACCOUNT = "account";
   public static final String FILE = "file";
 
+  /** The folder of a repository that a runbook carries. Its value is the commit. */
+  public static final String FOLDER = "folder";
+
   /** The value of a part that nobody could read when it was to be bound. It matches no other. */
   public static final String UNREAD = "unread";
 
@@ -56,6 +59,10 @@ public record BoundPart(String kind, String name, String target, String host, St
 
   public boolean namesFile() {
     return kind.equals(FILE);
+  }
+
+  public boolean namesFolder() {
+    return kind.equals(FOLDER);
   }
 
   public boolean unread() {

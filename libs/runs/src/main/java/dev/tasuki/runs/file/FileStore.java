@@ -13,6 +13,7 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.type.FileReference;
+import dev.tasuki.values.yaml.PackedFolder;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +65,16 @@ public record FileStore(Optional<SharedStore> store, Supplier<Optional<HistoryKe
     write(payloadNote(file.digest()), payload.getBytes(UTF_8));
     grant(file, holder);
     return file;
+  }
+
+  /** Stores a folder that a runbook carries. No user and no step can ask for it as a file. */
+  public void putFolder(PackedFolder folder) {
+    var _ = put("folder", folder.text().getBytes(UTF_8), new FileHolder("carried", ""));
+  }
+
+  /** The folder that has this digest, which must come from a signed definition. */
+  public Optional<PackedFolder> folder(String digest) {
+    return find(digest).map(text -> new PackedFolder(new String(text, UTF_8)));
   }
 
   /** Throws {@code BODY_TOO_LARGE}. */

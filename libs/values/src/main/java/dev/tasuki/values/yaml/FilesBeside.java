@@ -1,6 +1,7 @@
 package dev.tasuki.values.yaml;
 
 import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.Place;
@@ -19,7 +20,7 @@ public interface FilesBeside {
   /** For a text that does not come from a folder. */
   FilesBeside NONE = among(Map.of(), "");
 
-  /** The text of a file, or empty with a problem. */
+  /** The text of a file or of a {@link PackedFolder#pathOf folder}, or empty with a problem. */
   Optional<String> read(String path, Problems problems);
 
   /** Beside one of these texts, which are given by their paths. */
@@ -37,20 +38,28 @@ public interface FilesBeside {
   /** Follows only links that stay inside the folder, as those of a mounted ConfigMap do. */
   static FilesBeside onDisk(Path file) {
     return (path, problems) -> {
+      String named = PackedFolder.isPath(path) ? PackedFolder.folderAt(path) : path;
       try {
         Path folder = file.toAbsolutePath().resolveSibling("").toRealPath();
-        Path real = folder.resolve(path).toRealPath();
+        Path real = folder.resolve(named).toRealPath();
         if (!real.startsWith(folder)) {
           return refuse(path, Text.of("file.beside.outside"), problems);
+        }
+        if (PackedFolder.isPath(path)) {
+          return Files.isDirectory(real)
+              ? Optional.of(new FolderOnDisk(real).packed().text())
+              : refuse(path, Text.of("carried.no-folder"), problems);
         }
         if (!Files.isRegularFile(real)) {
           return refuse(path, Text.of("file.beside.not-regular"), problems);
         }
         return SourceText.read(real, path, problems).map(SourceText::content);
       } catch (NoSuchFileException e) {
-        return refuse(path, Text.of("file.not-found", file.resolveSibling(path)), problems);
+        return refuse(path, Text.of("file.not-found", file.resolveSibling(named)), problems);
+      } catch (RunbookException e) {
+        return refuse(path, e.text(), problems);
       } catch (IOException | InvalidPathException e) {
-        return refuse(path, Text.of("file.unreadable", path, CauseText.message(e)), problems);
+        return refuse(path, Text.of("file.unreadable", named, CauseText.message(e)), problems);
       }
     };
   }

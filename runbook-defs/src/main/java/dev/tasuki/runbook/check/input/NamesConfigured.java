@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.check.input;
 
+import dev.tasuki.catalogue.script.ScriptFolder;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.outbound.Hosts;
 import dev.tasuki.configuration.systems.NamedSystem;
@@ -35,6 +36,16 @@ public final class NamesConfigured implements Rule {
 
   @Override
   public void check(Subject subject) {
+    subject
+        .sources()
+        .scalar(subject.definition(), ScriptFolder.KEY, "repository")
+        .filter(name -> !ConfiguredList.REPOSITORIES.has(name.text(), configuration))
+        .ifPresent(name ->
+            subject.warning(
+                RunbookError.NOT_LISTED,
+                name.place(),
+                Text.of("name.unlisted", name.text(), ConfiguredList.REPOSITORIES.key()),
+                hint(ConfiguredList.REPOSITORIES, name.text())));
     for (PlacedStep placed : subject.written()) {
       if (placed.step() instanceof Step.Action action) {
         check(new Call(subject, placed, action.action(), action.with(), false));
@@ -75,16 +86,17 @@ public final class NamesConfigured implements Rule {
 
   private void check(ConfiguredList list, String name, Call call) {
     if (!list.has(name, configuration)) {
-      call.report(
-          list.input(),
-          Text.of("name.unlisted", name, list.key()),
-          NearestName.hint(name, list.names(configuration), Text.of("known.names"))
-              .orElse(Text.of("name.unlisted.hint")));
+      call.report(list.input(), Text.of("name.unlisted", name, list.key()), hint(list, name));
     } else if (list == ConfiguredList.IMAGES) {
       checkImage(Objects.requireNonNull(configuration.pods().images().get(name)), call);
     } else if (list == ConfiguredList.COMMANDS) {
       checkCommand(Objects.requireNonNull(configuration.pods().commands().get(name)), call);
     }
+  }
+
+  private Text hint(ConfiguredList list, String name) {
+    return NearestName.hint(name, list.names(configuration), Text.of("known.names"))
+        .orElse(Text.of("name.unlisted.hint"));
   }
 
   private static void checkImage(PodWork.Image image, Call call) {

@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.parse.step;
 
+import dev.tasuki.catalogue.script.ScriptFolder;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
@@ -71,6 +72,12 @@ public final class StepParser {
       notInGuards(reader, kind, kinds.getFirst());
     }
     misplaced(reader, kind);
+    if (reader.find(ScriptFolder.KEY).isPresent()) {
+      file.problems.error(
+          RunbookError.KEY_MISPLACED,
+          reader.keyPlace(ScriptFolder.KEY),
+          Text.of("carried.misplaced"));
+    }
     ShortForms.offerNearest(reader);
     ForeignKeys.report(reader, file);
     reader.done();

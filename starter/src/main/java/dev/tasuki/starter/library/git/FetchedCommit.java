@@ -1,6 +1,7 @@
 package dev.tasuki.starter.library.git;
 
 import dev.tasuki.runbook.library.BranchFiles;
+import dev.tasuki.values.yaml.PackedFolder.Kind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -16,7 +17,6 @@ import org.eclipse.jgit.internal.storage.dfs.DfsBlockCacheConfig;
 import org.eclipse.jgit.internal.storage.dfs.DfsRepositoryDescription;
 import org.eclipse.jgit.internal.storage.dfs.InMemoryRepository;
 import org.eclipse.jgit.lib.EmptyProgressMonitor;
-import org.eclipse.jgit.lib.FileMode;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.ObjectInserter;
 import org.eclipse.jgit.lib.ObjectLoader;
@@ -97,8 +97,7 @@ final class FetchedCommit implements BranchFiles.Tree, AutoCloseable {
 
   private BranchFiles.Entry entry(String path, TreeWalk at) {
     ObjectId id = at.getObjectId(0);
-    boolean regular = (at.getRawMode(0) & FileMode.TYPE_MASK) == FileMode.TYPE_FILE;
-    return new BranchFiles.Entry(path, regular, most -> content(id, most));
+    return new BranchFiles.Entry(path, Kind.ofGitMode(at.getRawMode(0)), most -> content(id, most));
   }
 
   private Optional<byte[]> content(ObjectId id, int most) throws IOException {

@@ -197,6 +197,7 @@ public record ApprovalCard(
     if (dryRuns.size() == 1) {
       rows.add(SUBJECT, "dry-run", dryRuns);
     }
+    rows.add(SUBJECT, "commit", bound(request, BoundPart::namesFolder, language));
     rows.add(SUBJECT, "called", bound(request, it -> it.namesFile() && !it.unread(), language));
     new LoopRows(request, language).addTo(rows);
     if (run.start().requester().confirmsAlone()) {
@@ -221,7 +222,8 @@ public record ApprovalCard(
     if (!request.confirm().isEmpty()) {
       rows.add(DECISION, "confirm", Text.of("asked.confirm", request.confirm()).in(language));
     }
-    rows.add(DETAIL, "places", bound(request, it -> !it.namesFile(), language));
+    rows.add(
+        DETAIL, "places", bound(request, it -> !it.namesFile() && !it.namesFolder(), language));
     rows.add(DETAIL, "since", request.asked());
     rows.add(
         DETAIL,

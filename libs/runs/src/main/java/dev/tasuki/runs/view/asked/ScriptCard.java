@@ -2,6 +2,7 @@ package dev.tasuki.runs.view.asked;
 
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptCode;
+import dev.tasuki.catalogue.script.ScriptFolder;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.json.Json;
@@ -52,7 +53,10 @@ public record ScriptCard(String title, List<Listing> listings) {
       other
           .keySet()
           .removeIf(name ->
-              CODE.contains(name) || VARIABLES.contains(name) || name.equals(RunScript.FILES));
+              CODE.contains(name)
+                  || VARIABLES.contains(name)
+                  || name.equals(RunScript.FILES)
+                  || name.equals(ScriptFolder.KEY));
       if (other.get("exitCodes") instanceof List<?> codes && Set.copyOf(codes).size() == 256) {
         other.put("exitCodes", "0-255");
       }
@@ -166,6 +170,7 @@ public record ScriptCard(String title, List<Listing> listings) {
             label(name, language)
                 + ": "
                 + pending(value, language).orElse(VisibleText.of(value.toString()))));
+    ScriptFolder.among(step.input()).ifPresent(it -> lines.add(it.inWords().in(language)));
     // A worker reports them as one text, such as the image or the working directory.
     if (step.facts().get(RunScript.DETAILS) instanceof String details && !details.isEmpty()) {
       lines.add(

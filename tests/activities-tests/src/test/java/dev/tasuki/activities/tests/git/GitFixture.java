@@ -85,6 +85,7 @@ final class GitFixture implements AutoCloseable {
   private String project;
   private String moreSystems = "";
   private HandlerList handlers;
+  private GitRepositories repositories;
   private Instant now = Instant.now();
 
   GitFixture(RepositoryUnderTest team) {
@@ -100,6 +101,10 @@ final class GitFixture implements AutoCloseable {
 
   HandlerList handlers() {
     return handlers;
+  }
+
+  GitRepositories repositories() {
+    return repositories;
   }
 
   /** A new worker has no copy of the repository, and its commits are of a later time. */
@@ -266,7 +271,7 @@ final class GitFixture implements AutoCloseable {
     Systems systems =
         new Systems(
             read(configuration + moreSystems).systems(), Secrets.of(Map.of("TOKEN", token))::find);
-    GitRepositories repositories = new GitRepositories(systems);
+    repositories = new GitRepositories(systems);
     return new HandlerList(
         List.of(
             new CommitFixHandler(repositories, InstantSource.fixed(now), Updaters::apply),
