@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.type.ValueType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,8 @@ final class WrittenInputs {
                     .flatMap(WrittenInputs::literal)
                     .map(Json::write)
                     .equals(Optional.ofNullable(input.get(name)).map(Json::write))
-                : ScriptRules.sameNames(name, step.with(), input);
+                : !(declared.type() instanceof ValueType.Mapping)
+                    || ScriptRules.sameNames(name, step.with(), input);
         if (!asWritten) {
           return Optional.of(name);
         }

@@ -67,6 +67,32 @@ class WrittenScriptInputsTest {
   }
 
   @Test
+  void theFieldsOfAPreviewAreNoNamesOfVariables() {
+    String runbook =
+        """
+        runbook: sample
+        runner: a
+        steps:
+          - { id: apply, gate: Apply it, preview: plan, script.run: apply, undo: { none: It is a test. } }
+        """;
+    Step.Action apply =
+        (Step.Action)
+            RunbookChecker.check(new SourceText("a.yaml", runbook), StandardCatalogue.get())
+                .runbook()
+                .orElseThrow()
+                .definition()
+                .body()
+                .getFirst()
+                .steps()
+                .getLast();
+    SortedMap<String, Object> input = new TreeMap<>(apply.with());
+    input.put("preview", Map.of("text", "- db"));
+
+    assertThat(WrittenInputs.firstMismatch(apply, input, new ChangedBy(List.of()))).isEmpty();
+    assertThat(refused("preview", Map.of("text", "- db"))).contains("preview");
+  }
+
+  @Test
   void onlyTheValueOfATemplateMayDifferFromTheDefinition() {
     assertThat(refused("env", Map.of("DIR", "/b", "MODE", "safe"))).isEmpty();
     assertThat(refused("script", "ls /a")).contains("script");
