@@ -50,8 +50,13 @@ record ReleasedBuild(int format, Path folder) {
     return Files.readAllLines(HOME.resolve("tools/release/commits"));
   }
 
-  /** From the tools cache; built if it is not there. Skips the test in a clone without history. */
+  /** From the tools cache; built if it is not there. */
   static ReleasedBuild fetch(int format) throws IOException {
+    return new ReleasedBuild(format, TestTools.fetchRelease(TOOLS, commitInHistory(format)));
+  }
+
+  /** Skips the test in a clone without history. */
+  static String commitInHistory(int format) throws IOException {
     String commit = commit(format);
     if (ProgramOutput.of(List.of("git", "-C", HOME.toString(), "cat-file", "-e", commit)).code()
         != 0) {
@@ -61,7 +66,7 @@ record ReleasedBuild(int format, Path folder) {
       System.out.println(why);
       Assumptions.abort(why);
     }
-    return new ReleasedBuild(format, TestTools.fetchRelease(TOOLS, commit));
+    return commit;
   }
 
   ChildProcess.Launch worker(Path configuration, Path log) {
