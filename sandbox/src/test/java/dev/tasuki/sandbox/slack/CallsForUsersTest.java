@@ -248,7 +248,7 @@ class CallsForUsersTest {
             input,
             new TreeMap<>(),
             effects.stream().map(Text::unkeyed).toList(),
-            Text.unkeyed("uncordon"),
+            Text.literal("uncordon"),
             Fidelity.FULL);
     RunView view = Views.asking(now, "Replace n1?", 1);
     view =
@@ -289,7 +289,7 @@ class CallsForUsersTest {
                         Map.of("weights", Map.of(), "zones", List.of("a".repeat(90), "b"))))),
             new TreeMap<>(),
             List.of(calls),
-            Text.unkeyed("none"),
+            Text.of("value.none"),
             Fidelity.NONE);
     try (SlackFixture fixture = new SlackFixture()) {
       fixture.announce(
@@ -336,6 +336,7 @@ class CallsForUsersTest {
           {"\"differences\":[]", "\"differences\":[\"the instance is another one\"]"},
           {"\"confirm\":\"\"", "\"confirm\":\"prod-a\""},
           {"\"revision\":1", "\"revision\":2"},
+          {"\"undoText\":\"uncordon\"", "\"undoText\":[\"none\",\"It is gone.\"]"},
           {"uncordon", "none: It is gone."}
         }) {
       view = Views.replacing(view, pair[0], pair[1]);

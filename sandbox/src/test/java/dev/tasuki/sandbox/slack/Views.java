@@ -124,7 +124,7 @@ public final class Views {
                     new TreeMap<>(Map.of("node", ask)),
                     new TreeMap<>(Map.of("uid", "7d0a")),
                     List.of(Text.unkeyed("evicts 7 pods " + ask)),
-                    Text.unkeyed("uncordon"),
+                    Text.literal("uncordon"),
                     Fidelity.FULL))
             .toList();
     return question(asked, ask, planned);
@@ -196,7 +196,7 @@ public final class Views {
                     new TreeMap<>(),
                     new TreeMap<>(),
                     List.of(Text.unkeyed("effect of " + risk)),
-                    Text.unkeyed("none"),
+                    Text.of("value.none"),
                     Fidelity.FULL))
             .toList();
     return question(asked, "Go?", steps);

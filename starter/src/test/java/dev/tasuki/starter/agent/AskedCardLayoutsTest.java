@@ -94,13 +94,13 @@ final class AskedCardLayoutsTest {
                           "kubernetes.drain-node",
                           "disruptive",
                           "evicts 7 pods",
-                          "uncordon"),
+                          Text.literal("uncordon")),
                       change(
                           "second-id",
                           "kubernetes.delete",
                           "irreversible",
                           "deletes the node",
-                          "none: It is gone.")),
+                          Text.of("undo.none-because", "It is gone."))),
                   "approvals",
                   List.of(List.of("@sre"), List.of("@dba", "@leads")),
                   "missing",
@@ -141,7 +141,7 @@ final class AskedCardLayoutsTest {
           false);
 
   private static CoveredStep change(
-      String path, String action, String risk, String effect, String undo) {
+      String path, String action, String risk, String effect, Text undo) {
     return new CoveredStep(
         path,
         action,
@@ -149,7 +149,7 @@ final class AskedCardLayoutsTest {
         new TreeMap<>(),
         new TreeMap<>(),
         List.of(Text.unkeyed(effect)),
-        Text.unkeyed(undo),
+        undo,
         Fidelity.FULL);
   }
 
@@ -206,7 +206,7 @@ final class AskedCardLayoutsTest {
             new TreeMap<>(),
             new TreeMap<>(),
             effects,
-            Text.unkeyed("uncordon"),
+            Text.literal("uncordon"),
             Fidelity.FULL);
     RunView run = waitingFor("questions", REQUEST.covering(List.of(drain), List.of(), List.of()));
 
@@ -380,7 +380,7 @@ final class AskedCardLayoutsTest {
                             "details",
                             "directory: /srv")),
                     List.of(Text.unkeyed("runs a script")),
-                    Text.unkeyed("none"),
+                    Text.of("value.none"),
                     Fidelity.NONE))
             .toList();
     BoundPart file = BoundPart.named(BoundPart.FILE, "hosts:pay", "none");

@@ -73,7 +73,7 @@ final class FixOfferTest {
         new TreeMap<>(),
         new TreeMap<>(),
         List.of(),
-        Text.unkeyed(undo),
+        Text.literal(undo),
         Fidelity.FULL);
   }
 

@@ -59,7 +59,7 @@ public final class SampleRuns {
                             sorted("node", "ip-10-0-1-7", "grace", "PT1M"),
                             sorted("uid", "6c1f"),
                             List.of(Text.unkeyed("evicts 7 pods, 2 of them of shop/api")),
-                            Text.unkeyed("kubernetes.uncordon"),
+                            Text.literal("kubernetes.uncordon"),
                             Fidelity.FULL),
                         new CoveredStep(
                             "replace-instance",

@@ -114,6 +114,7 @@ public record AskedChange(
   boolean isFinal() {
     return step.risk() != Risk.READ
         && !ChangeWords.canBeUndone(step.undoText())
+        && !ChangeWords.isOnlyWords(step.undoText())
         && step.undoText().argumentOf("undo.not-needed", 0).isEmpty();
   }
 

@@ -20,16 +20,24 @@ public final class ChangeWords {
   }
 
   public static boolean canBeUndone(Text undo) {
-    return !undo.isEmpty()
+    return !undo.isUnkeyed()
         && !undo.equals(Text.of("value.none"))
         && undo.argumentOf("undo.none-because", 0).isEmpty()
         && undo.argumentOf("undo.not-needed", 0).isEmpty();
+  }
+
+  /** The first releases stored no key, so their words are shown, and nothing is concluded. */
+  static boolean isOnlyWords(Text undo) {
+    return undo.isUnkeyed() && !undo.isEmpty();
   }
 
   /** Whether a change can be undone, and why not; without the names of actions. */
   public static String undo(Text undo, Locale language) {
     if (canBeUndone(undo)) {
       return Text.of("asked.undo.possible").in(language);
+    }
+    if (isOnlyWords(undo)) {
+      return Text.of("planned.undo", undo).in(language);
     }
     Optional<Text> needless = undo.argumentOf("undo.not-needed", 0);
     if (needless.isPresent()) {

@@ -28,22 +28,5 @@ public record CoveredStep(
     input = Collections.unmodifiableSortedMap(new TreeMap<>(input));
     facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
     effectTexts = List.copyOf(effectTexts);
-    undoText = undoText.isUnkeyed() ? withKey(undoText) : undoText;
-  }
-
-  /**
-   * The first releases stored only English, in these words. Without its key, a change that has no
-   * undo would be shown to approvers as one that can be undone.
-   */
-  private static Text withKey(Text undo) {
-    String[] parts = undo.english().split(": ", 2);
-    if (parts.length == 1) {
-      return parts[0].equals("none") ? Text.of("value.none") : undo;
-    }
-    return switch (parts[0]) {
-      case "none" -> Text.of("undo.none-because", parts[1]);
-      case "not needed" -> Text.of("undo.not-needed", Text.unkeyed(parts[1]));
-      default -> undo;
-    };
   }
 }

@@ -70,7 +70,7 @@ class LongAndMarkedTextTest {
         new TreeMap<>(),
         new TreeMap<>(),
         List.of(Text.unkeyed(effect)),
-        Text.unkeyed(undo),
+        Text.literal(undo),
         Fidelity.FULL);
   }
 
@@ -146,7 +146,7 @@ class LongAndMarkedTextTest {
         new TreeMap<>(),
         new TreeMap<>(),
         Stream.of(effects).map(Text::unkeyed).toList(),
-        Text.unkeyed("none"),
+        Text.of("value.none"),
         Fidelity.FULL);
   }
 
