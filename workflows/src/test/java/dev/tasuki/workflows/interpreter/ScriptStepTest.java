@@ -171,16 +171,26 @@ final class ScriptStepTest {
   @Test
   void theButtonsSayWhatARetryRepeatsAndWhatAnUndoTakesBack() {
     RunView failed = script().reports(SCRIPT, FAILED).go().view();
-    RunView outOfReach = unreachable(script(), 61).go().pass(HOUR).view();
     RunView refused = script().refuses(SCRIPT, RunbookError.TARGET_DENIED, "no").go().view();
 
     assertThat(previews(failed))
         .map(it -> it.split(":", 2)[0])
         .containsExactly(
             "A retry runs this again from its beginning", "An undo takes back 1 change");
-    assertThat(previews(outOfReach))
-        .contains("A retry attaches to the work that may still be running.");
     assertThat(previews(refused)).containsExactly("A retry of this step repeats no change.");
+  }
+
+  @Test
+  void theRetryOfAScriptThatIsOutOfReachIsCalledReconnect() {
+    RunView view = unreachable(script(), 61).go().pass(HOUR).view();
+
+    HeldCard.Way retry =
+        HeldCard.Way.of(view, view.open().held().getFirst(), "retry", Locale.ENGLISH);
+
+    assertThat(retry.label()).isEqualTo("Reconnect");
+    assertThat(retry.meaningWithPreview())
+        .startsWith("Reconnect")
+        .endsWith("Nothing is started a second time.");
   }
 
   @Test

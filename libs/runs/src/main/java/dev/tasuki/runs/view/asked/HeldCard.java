@@ -35,10 +35,7 @@ public record HeldCard(String headline, String why, List<Way> ways, List<CardRow
    */
   public record Way(String word, String label, String meaning, List<String> preview) {
     public static Way of(RunView run, HeldStep held, String word, Locale language) {
-      boolean goesOn = held.path().equals(HeldStep.CANCELLATION) && word.equals("retry");
-      String key =
-          (held.unknown() && ANSWERS.contains(word) ? "way.unknown." : "way.")
-              + (goesOn ? "go-on" : word);
+      String key = key(held, word);
       return new Way(
           word,
           (word.equals("undo") && RollbackPreview.leavesEveryChange(run)
@@ -55,6 +52,16 @@ public record HeldCard(String headline, String why, List<Way> ways, List<CardRow
                     .map(it -> it.saysText().in(language))
                     .toList();
           });
+    }
+
+    private static String key(HeldStep held, String word) {
+      if (word.equals("retry") && held.path().equals(HeldStep.CANCELLATION)) {
+        return "way.go-on";
+      }
+      if (word.equals("retry") && held.retry().filter(RetryPreview::onlyReconnects).isPresent()) {
+        return "way.reconnect";
+      }
+      return (held.unknown() && ANSWERS.contains(word) ? "way.unknown." : "way.") + word;
     }
 
     public String meaningWithPreview() {

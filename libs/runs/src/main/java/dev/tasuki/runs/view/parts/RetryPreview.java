@@ -12,4 +12,8 @@ public record RetryPreview(String kind, List<String> repeats) {
   public RetryPreview {
     repeats = List.copyOf(repeats);
   }
+
+  public boolean onlyReconnects() {
+    return kind.equals("attach");
+  }
 }
