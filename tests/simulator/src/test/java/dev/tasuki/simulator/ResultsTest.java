@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -158,6 +159,35 @@ final class ResultsTest {
         .map(RunChange::path)
         .containsExactly("hosts.1/restart", "hosts.0/restart");
     assertThat(end(with).result().english()).isEqualTo("Undone by responder: checked");
+  }
+
+  @Test
+  void aSecondReasonForTheEndIsSetOffFromTheFirst() throws IOException {
+    RunView end =
+        end(
+            play(
+                fleet(UNDO),
+                THEN
+                    + "undo 1, 'first hosts.1/restart/undo/back script.run #1': fails-halfway 1,"
+                    + " 'first hosts.1/restart/undo/back hold #1': abort-and-leave 1"));
+
+    assertThat(end.result().english())
+        .startsWith("Rollback ordered by responder: checked; Aborted by responder: checked");
+    assertThat(end.result().in(Locale.JAPANESE)).contains("checked。responder が中止");
+  }
+
+  @Test
+  void aFinallyIsListedAfterTheStepsOfItsGroup() throws IOException {
+    String read = "{ id: %s, action: store.get, with: { host: a } }";
+    String group = "{ id: %s, steps: [%s], finally: [" + read + "] }";
+    String inner = group.formatted("inner", read.formatted("one"), "two");
+
+    RunView end =
+        end(play(group.formatted("outer", inner, "three") + ", " + read.formatted("four"), ""));
+
+    assertThat(end.steps())
+        .map(step -> step.path().replaceAll(".*/", ""))
+        .containsExactly("outer", "inner", "one", "two", "three", "four");
   }
 
   @Test

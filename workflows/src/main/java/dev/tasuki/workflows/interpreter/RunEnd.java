@@ -160,6 +160,6 @@ final class RunEnd {
             .toList();
     return advice.isEmpty()
         ? result
-        : Text.join(" ", result, Run.cut(Text.join(" ", advice), LONGEST_ADVICE));
+        : result.followedBy(Run.cut(Text.join(" ", advice), LONGEST_ADVICE));
   }
 }

@@ -39,6 +39,9 @@ public final class Text {
 
   private static final Pattern CONTROLS = Pattern.compile("\\p{Cntrl}+");
 
+  /** An empty text needs no punctuation either. */
+  private static final Pattern OWN_STOP = Pattern.compile("(?:^|[.!?…。！？])\\s*$");
+
   /** See {@link TextForm}. */
   private final Object form;
 
@@ -142,6 +145,11 @@ public final class Text {
   /** The same, where there may be no other sentence. */
   public Text then(Optional<Text> next) {
     return next.isPresent() ? then(next.get()) : this;
+  }
+
+  /** As {@link #then}, after words that may have their own full stop, such as a user's reason. */
+  public Text followedBy(Text next) {
+    return OWN_STOP.matcher(english).find() ? join(" ", this, next) : then(next);
   }
 
   /** In English, as it was when the text was made. */

@@ -4,22 +4,27 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.state.ClickMemory;
 import java.util.Optional;
 
 /** Deduplicates users' clicks, and remembers the reply to each. */
 public final class Clicks {
-  private final Run run;
+  private final ClickMemory memory;
+  private final String ownWorkflowId;
+  private final String ownFirstRunId;
 
-  Clicks(Run run) {
-    this.run = run;
+  Clicks(ClickMemory memory, String workflowId, String firstRunId) {
+    this.memory = memory;
+    this.ownWorkflowId = workflowId;
+    this.ownFirstRunId = firstRunId;
   }
 
   public Optional<Text> told(String clickId, Person person) {
-    return run.memory.clicks.replyTo(name(clickId, person));
+    return memory.replyTo(name(clickId, person));
   }
 
   public void count(String clickId, Person person, Text answer) {
-    run.memory.clicks.count(name(clickId, person), answer);
+    memory.count(name(clickId, person), answer);
   }
 
   private static String name(String clickId, Person person) {
@@ -27,12 +32,11 @@ public final class Clicks {
   }
 
   public void checkRun(String workflowId, String firstRunId) {
-    if (!workflowId.equals(run.start.body().workflowId())) {
+    if (!workflowId.equals(ownWorkflowId)) {
       throw new RunbookException(
-          RunbookError.USAGE_WRONG,
-          Text.of("click.other-run", run.start.body().workflowId(), workflowId));
+          RunbookError.USAGE_WRONG, Text.of("click.other-run", ownWorkflowId, workflowId));
     }
-    if (!firstRunId.equals(run.reference.firstRunId())) {
+    if (!firstRunId.equals(ownFirstRunId)) {
       throw new RunbookException(RunbookError.QUESTION_CHANGED, Text.of("click.earlier-run"));
     }
   }

@@ -94,7 +94,7 @@ public final class Run extends Outbox {
     this.undoValues = new UndoValues(this);
     this.altered = new AlteredValues(this, false);
     this.readers = new ResultReaders(runbook, tree);
-    this.clicks = new Clicks(this);
+    this.clicks = new Clicks(memory.clicks, start.body().workflowId(), reference.firstRunId());
     this.turns = new ChangeTurns(this);
     this.receivers = new Receivers(memory.pending, tree);
     this.size = new RunSize(this, limits);
@@ -334,8 +334,7 @@ public final class Run extends Outbox {
         memory
             .ending()
             .map(e ->
-                new RunMemory.Ending(
-                    e.outcome(), Text.join(" ", e.messageText(), message), undo, true))
+                new RunMemory.Ending(e.outcome(), e.messageText().followedBy(message), undo, true))
             .orElseGet(() -> new RunMemory.Ending(outcome, message, undo, true)));
     deferFinallyToUnwinder();
   }

@@ -237,7 +237,7 @@ public final class StepEnds {
       return gaps;
     }
     return run.memory.report.knowsCause()
-        ? Text.join(" ", Run.cut(said, LONGEST_FINDING), gaps)
+        ? Run.cut(said, LONGEST_FINDING).followedBy(gaps)
         : Text.join(" ", gaps, said);
   }
 

@@ -7,7 +7,9 @@ import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,12 +111,22 @@ final class StepViews {
 
   private List<StepView> of(List<Node> nodes, Function<Node, String> title, Fold fold) {
     List<StepView> steps = new ArrayList<>();
+    Deque<Node> open = new ArrayDeque<>();
     for (Node node : nodes) {
+      addFinally(open, node.depth, steps, fold);
       steps.add(step(node, title.apply(node)));
       node.undo.forEach(undo -> addAside(undo, steps, fold));
-      node.lastly.forEach(last -> addAside(last, steps, fold));
+      open.push(node);
     }
+    addFinally(open, 0, steps, fold);
     return steps;
+  }
+
+  /** Closes the open steps down to this depth, so that a {@code finally} follows its group. */
+  private void addFinally(Deque<Node> open, int depth, List<StepView> steps, Fold fold) {
+    while (!open.isEmpty() && open.element().depth >= depth) {
+      open.pop().lastly.forEach(last -> addAside(last, steps, fold));
+    }
   }
 
   /**

@@ -112,6 +112,7 @@ public final class StepTitles {
       Set.of(
           " · ",
           " ",
+          ";",
           "incident.run-shortened",
           "ending.with-left-changes",
           "now.ended",
