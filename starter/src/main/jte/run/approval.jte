@@ -18,6 +18,7 @@
   <div class="pad stack">
     !{var ask = card.headline().split("(?<=[?] |？)", 2);}
     <div><h2>${ask[0]}</h2>@if(ask.length > 1)<p>${ask[1]}</p>@endif</div>
+    @if(!card.explanation().isEmpty())<p class="written as-typed">${String.join("\n", card.explanation())}</p>@endif
     @template.run.warnings(card = card)
     <ol class="effects">
       @for(var change : card.changes())

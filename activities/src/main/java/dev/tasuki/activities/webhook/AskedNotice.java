@@ -30,6 +30,9 @@ record AskedNotice(RunView view, Locale language, ZoneId zone) {
   List<String> of(OpenApproval request, List<String> why) {
     ApprovalCard card = ApprovalCard.of(view, request, language, this::local);
     List<String> lines = new ArrayList<>(List.of(card.headline()));
+    if (!card.explanation().isEmpty()) {
+      lines.add(String.join(" ", card.explanation()));
+    }
     lines.addAll(rows(card, CardRow.Place.WARNING));
     List<String> last = new ArrayList<>();
     why.stream().filter(line -> !line.isBlank()).forEach(last::add);

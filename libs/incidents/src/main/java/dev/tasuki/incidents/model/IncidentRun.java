@@ -323,7 +323,7 @@ public record IncidentRun(
   private static List<Asked> waits(RunView run) {
     List<Asked> waits = new ArrayList<>();
     for (OpenApproval it : run.open().approvals()) {
-      Text ask = Text.literal(it.ask()).cut(TEXT);
+      Text ask = Text.literal(it.askInOneLine()).cut(TEXT);
       waits.add(
           new Asked(
               Asked.GATE, it.gate(), it.revision(), it.digest(), ask, it.awaited(), it.asked()));

@@ -68,7 +68,7 @@ public record RunEntries(
         asked.gate(),
         asked.revision() + asked.digest(),
         "",
-        asked.ask(),
+        asked.askInOneLine(),
         Map.of("question", RepeatedCode.once(asked)));
   }
 
@@ -133,7 +133,7 @@ public record RunEntries(
           open.stream()
               .filter(asked -> asked.gate().equals(decision.gate()))
               .findFirst()
-              .map(asked -> ": " + asked.ask())
+              .map(asked -> ": " + asked.askInOneLine())
               .orElse("");
     }
     return entry(

@@ -40,8 +40,10 @@ final class ApprovalRequestText {
     List<String> lines = new ArrayList<>();
     lines.add(
         TerminalColour.WAITING.write(
-            Text.of("view.question", TerminalText.line(card.headline())).in(language),
+            Text.of("view.question", WaitText.whole(card.headline())).in(language),
             style.color()));
+    // The text may quote outside data. The margin keeps its lines from passing as Tasuki's.
+    card.explanation().forEach(line -> lines.add(INDENT + "│" + WaitText.indented(line)));
     lines.addAll(WaitText.warnings(card));
     lines.add(INDENT + card.lead());
     card.changes().forEach(change -> lines.addAll(change(change)));

@@ -28,16 +28,12 @@ final class WaitText {
 
   List<String> lines(RunView view, OpenForm form) {
     FormCard card = FormCard.of(form, style.language(), this::local);
-    // A responder acts on this text, so it keeps its lines and is never cut.
     List<String> text = card.headline().lines().toList();
     String first = whole(text.isEmpty() ? "" : text.getFirst());
     List<String> lines = new ArrayList<>();
     lines.add(
         TerminalColour.WAITING.write(Text.of("view.form", first).in(language), style.color()));
-    for (String line : text.stream().skip(1).toList()) {
-      int indent = line.length() - line.stripLeading().length();
-      lines.add(line.isBlank() ? "" : INDENT + " ".repeat(indent) + whole(line));
-    }
+    text.stream().skip(1).forEach(line -> lines.add(indented(line)));
     lines.addAll(warnings(card));
     TextColumns fields = new TextColumns();
     for (FormCard.FieldLine field : card.fields()) {
@@ -58,8 +54,14 @@ final class WaitText {
     return lines;
   }
 
-  private static String whole(String line) {
+  /** A responder acts on an author's text, so it keeps its lines and is never cut. */
+  static String whole(String line) {
     return TerminalText.line(line, line.length());
+  }
+
+  static String indented(String line) {
+    int indent = line.length() - line.stripLeading().length();
+    return line.isBlank() ? "" : INDENT + " ".repeat(indent) + whole(line);
   }
 
   List<String> lines(RunView view, HeldStep held) {

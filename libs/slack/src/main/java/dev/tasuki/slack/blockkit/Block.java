@@ -70,6 +70,16 @@ public sealed interface Block {
       return new RichText(List.of(new Paragraph("rich_text_section", parts)));
     }
 
+    /** Lines of data. They need no escaping here, so none of their characters is lost to a limit. */
+    public static RichText ofData(List<String> lines) {
+      return of(
+          List.of(
+              Part.text(
+                  lines.stream()
+                      .map(line -> SlackText.plain(line, Integer.MAX_VALUE))
+                      .collect(Collectors.joining("\n")))));
+    }
+
     /** A label above text in a fixed-width font. */
     public static RichText listing(String label, String text) {
       return new RichText(

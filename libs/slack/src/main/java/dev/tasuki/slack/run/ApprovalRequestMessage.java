@@ -88,8 +88,12 @@ public final class ApprovalRequestMessage {
     blocks.add(
         Block.Named.header(
             TITLE + Text.of("chat.question.title", "").in(language).length(), title));
+    List<String> explanation = new ArrayList<>(card.explanation());
     if (title.length() > Block.Header.LONGEST) {
-      blocks.add(Block.Section.of(SlackText.line(card.headline(), 2 * LONGEST)));
+      explanation.addFirst(card.headline());
+    }
+    if (!explanation.isEmpty()) {
+      blocks.add(Block.RichText.ofData(explanation));
     }
     Lines.section(CardLines.warnings(card), language, LONGEST_BESIDE).ifPresent(blocks::add);
     blocks.add(Block.Section.of(card.changes().isEmpty() ? card.lead() : "*" + card.lead() + "*"));

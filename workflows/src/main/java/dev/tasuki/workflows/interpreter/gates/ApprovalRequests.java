@@ -1,5 +1,7 @@
 package dev.tasuki.workflows.interpreter.gates;
 
+import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.values.message.ShortText;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.protocol.activity.Look;
@@ -157,8 +159,7 @@ final class ApprovalRequests {
       if (run.memory.follows(RuleChange.GATE_REFUSES_A_LIST_THAT_IS_TOO_LONG)) {
         new LoopLengths(run).check(approvals.inside(node));
       }
-      gate.contents.pose(
-          Run.cut(run.templates.text(node, node.gate().orElseThrow().ask()), 1000) + shares(node));
+      gate.contents.pose(question(node) + shares(node));
       long characters = 0;
       for (Node covered : approvals.covered(node)) {
         Step.Action action = covered.action();
@@ -199,6 +200,13 @@ final class ApprovalRequests {
         "",
         approvals.gateRequest(node),
         "who may pass the gate of " + run.templates.label(node));
+  }
+
+  private String question(Node gate) {
+    String text = run.templates.text(gate, gate.gate().orElseThrow().ask());
+    return run.memory.follows(RuleChange.GATE_TEXT_KEEPS_ITS_LINES)
+        ? ShortText.of(String.join("\n", text.strip().lines().toList()), OpenApproval.LONGEST_ASK)
+        : Run.cut(text, OpenApproval.LONGEST_ASK);
   }
 
   /** The author's question knows nothing of a rerun, so this adds its share of each list: (3/6). */

@@ -323,7 +323,7 @@ public final class GateMemory {
         path,
         revision,
         digest,
-        contents.ask(),
+        contents.askWithLines(),
         Risk.ofWord(contents.risk()),
         contents.parts().stream().map(Part::shown).toList(),
         policy.orElseThrow().approvals(),

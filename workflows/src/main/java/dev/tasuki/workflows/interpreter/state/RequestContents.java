@@ -29,7 +29,12 @@ public final class RequestContents {
   /** What a worker has found in place of approved files, until the next request shows it. */
   private final List<Rebinding> rebound = new ArrayList<>();
 
+  /** The text of the gate in one line, for sentences that quote it. */
   public String ask() {
+    return ask.replace('\n', ' ');
+  }
+
+  String askWithLines() {
     return ask;
   }
 

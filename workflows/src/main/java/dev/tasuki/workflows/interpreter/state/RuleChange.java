@@ -177,6 +177,8 @@ public enum RuleChange {
   LOOPS_SAY_WHAT_THEY_COVER(11),
   /** Before, a run kept every result and ended with any outputs, whatever they weighed. */
   SIZE_IS_LIMITED(11),
+  /** Before, the text of a gate was put into one line. */
+  GATE_TEXT_KEEPS_ITS_LINES(11),
   /** Before, nulls were dropped, and large numbers were rounded or wrapped. */
   VALUES_STAY_EXACT(11),
   /** Before, a gate with a target that could not be evaluated went on with its other lookups. */

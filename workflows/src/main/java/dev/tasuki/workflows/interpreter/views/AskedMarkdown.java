@@ -61,6 +61,7 @@ record AskedMarkdown(RunView view, Locale language, ZoneId zone) {
     String answered = view.id() + ' ' + approval.gate();
     return List.of(
         Text.of("temporal-ui.run.question", escape(card.headline())).in(language),
+        card.explanation().stream().map(it -> escape(it)).collect(Collectors.joining("  \n")),
         rows(card, place -> place != CardRow.Place.DETAIL),
         commands(List.of("tasuki approve " + answered, "tasuki deny " + answered + " --reason …")),
         card.scripts().isEmpty()

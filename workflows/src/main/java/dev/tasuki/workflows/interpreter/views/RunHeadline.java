@@ -118,13 +118,13 @@ record RunHeadline(Run run) {
       OpenApproval first = open.approvals().getFirst();
       Text who = ValueText.approvers(first.missing());
       return first.approved().isEmpty()
-          ? Text.of("now.awaits-approval", who, first.ask(), first.expires())
+          ? Text.of("now.awaits-approval", who, first.askInOneLine(), first.expires())
           : Text.of(
               "now.awaits-more-approvals",
               first.given(),
               first.approvals().size(),
               who,
-              first.ask(),
+              first.askInOneLine(),
               first.expires());
     }
     if (!open.forms().isEmpty()) {

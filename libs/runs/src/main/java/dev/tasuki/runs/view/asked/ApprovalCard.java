@@ -36,11 +36,14 @@ import java.util.stream.Stream;
 /**
  * An open approval request, as approvers must see it.
  *
+ * @param headline the first line of the gate's text
+ * @param explanation its other lines, and a last one that says so if the text was cut
  * @param lead stands above the changes; where there are none, it says what an approval leads to
  * @param changes in the order in which they would be made
  */
 public record ApprovalCard(
     String headline,
+    List<String> explanation,
     String lead,
     List<AskedChange> changes,
     List<Cleanup> cleanups,
@@ -88,12 +91,22 @@ public record ApprovalCard(
                         run.leftOut().isPresent() ? loops.itemsLike(step.path()) : 1, language))
             .toList();
     return new ApprovalCard(
-        request.ask(),
+        request.ask().lines().findFirst().orElse(""),
+        explanation(request.ask(), language),
         Text.of(request.steps().isEmpty() ? "asked.lead.none" : "asked.lead").in(language),
         changes,
         request.asides().stream().map(aside -> cleanup(run, aside, language)).toList(),
         ScriptCard.of(scripts, language),
         rowsOf(run, request, changes, scripts, language, times));
+  }
+
+  private static List<String> explanation(String ask, Locale language) {
+    List<String> lines = new ArrayList<>(ask.lines().skip(1).dropWhile(String::isBlank).toList());
+    // A cut that would split a character is made one place earlier.
+    if (ask.indexOf('…', OpenApproval.LONGEST_ASK - 2) >= 0) {
+      lines.add(Text.of("asked.text-cut", OpenApproval.LONGEST_ASK).in(language));
+    }
+    return List.copyOf(lines);
   }
 
   private static List<ShownScript> scripts(RunView run, OpenApproval request, Locale language) {

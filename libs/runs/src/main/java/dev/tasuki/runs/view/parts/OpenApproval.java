@@ -15,6 +15,7 @@ import java.util.Optional;
 /**
  * The open approval request of a gate.
  *
+ * @param ask the text of the gate, which may have several lines
  * @param expires when silence leads to a hold
  * @param approvals needed: for each the groups of which one is enough
  * @param approved names of those who approved so far
@@ -51,6 +52,9 @@ public record OpenApproval(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CoveredLoop> loops,
     Optional<ApprovalWindow> window,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BoundPart> bound) {
+  /** The text of a gate is cut at so many characters, and then ends with an ellipsis. */
+  public static final int LONGEST_ASK = 1_000;
+
   public OpenApproval {
     // A risk of a newer release may be anything, so it counts as the highest.
     risk = Objects.requireNonNullElse(risk, Risk.IRREVERSIBLE);
@@ -65,6 +69,11 @@ public record OpenApproval(
     // An open approval request always lacks one; one that an earlier release has stored does
     // not say which.
     missing = missing.isEmpty() ? approvals : missing.stream().map(List::copyOf).toList();
+  }
+
+  /** For a sentence that quotes the text of the gate. */
+  public String askInOneLine() {
+    return ask.replace('\n', ' ');
   }
 
   /** How many of the needed approvals it has. */
