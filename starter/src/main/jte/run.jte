@@ -1,3 +1,4 @@
+@import dev.tasuki.runs.view.asked.PreviewCards
 @import dev.tasuki.runs.view.run.RunFailure
 @import dev.tasuki.runs.view.run.RunbookVersion
 @import dev.tasuki.starter.console.PagePaths
@@ -35,6 +36,8 @@
       <p id="outdated" class="banner waiting" role="alert" hidden><span>${words.text("web.outdated")} <a href="${visit.address()}">${words.text("web.outdated.show")}</a></span></p>
       @if(!visit.query().get("item").isEmpty())<p class="banner busy"><span>${words.text("web.items.one")} <a href="${PagePaths.run(run.id())}">${words.text("web.items.back")}</a></span></p>@endif
       <div id="asked" class="stack" data-live data-shown="${page.shown()}">@template.run.asked(visit = visit, page = page)</div>
+      !{var previews = PreviewCards.ofSteps(run, words.language());}
+      <div id="previews" data-live>@if(!previews.cards().isEmpty())<section class="card pad stack">@template.run.losses(previews = previews)@template.run.previews(words = words, run = run, previews = previews)</section>@endif</div>
       <div id="files" data-live>@template.run.files(words = words, files = page.files())</div>
       <div id="loops" class="stack" data-live>@template.run.loops(visit = visit, run = run)</div>
       <div id="tables" class="stack" data-live>@template.run.tables(words = words, run = run)</div>

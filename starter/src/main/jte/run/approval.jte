@@ -18,8 +18,10 @@
   <div class="pad stack">
     !{var ask = card.headline().split("(?<=[?] |？)", 2);}
     <div><h2>${ask[0]}</h2>@if(ask.length > 1)<p>${ask[1]}</p>@endif</div>
+    @template.run.losses(previews = card.previews())
     @if(!card.explanation().isEmpty())<p class="written as-typed">${String.join("\n", card.explanation())}</p>@endif
     @template.run.warnings(card = card)
+    @template.run.previews(words = words, run = run, previews = card.previews())
     <ol class="effects">
       @for(var change : card.changes())
         <li>

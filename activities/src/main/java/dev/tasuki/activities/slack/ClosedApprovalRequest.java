@@ -12,6 +12,7 @@ import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
+import dev.tasuki.slack.run.PreviewBlocks;
 import dev.tasuki.slack.run.RunMessage;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
@@ -24,8 +25,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What remains of an approval request once it is closed: what was asked, the decision and the
- * target.
+ * What remains of an approval request once it is closed: what was asked, the decision, the losses
+ * and the summary of each preview, and the target.
  */
 final class ClosedApprovalRequest {
   private static final int LONGEST = 300;
@@ -54,7 +55,7 @@ final class ClosedApprovalRequest {
           blocks.add(header(outcome, header));
           blocks.add(Block.Section.of(decision));
         }
-        case SectionBlock section when ApprovalRequestMessage.TARGET.equals(section.getBlockId()) ->
+        case SectionBlock section when stays(String.valueOf(section.getBlockId())) ->
             blocks.add(Json.read(gson.toJson(block), SortedMap.class));
         default -> {}
       }
@@ -64,6 +65,10 @@ final class ClosedApprovalRequest {
     }
     String text = ShortText.of(SlackText.shown(decision), SlackMessage.LONGEST_TEXT);
     return new SlackMessage(text, Json.write(blocks));
+  }
+
+  private static boolean stays(String id) {
+    return id.equals(ApprovalRequestMessage.TARGET) || id.startsWith(PreviewBlocks.KEPT);
   }
 
   /** Builds a header with the outcome, followed by the title of the approval request. */

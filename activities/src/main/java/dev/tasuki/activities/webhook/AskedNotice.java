@@ -8,6 +8,7 @@ import dev.tasuki.runs.view.asked.AskedChange;
 import dev.tasuki.runs.view.asked.CardRow;
 import dev.tasuki.runs.view.asked.FormCard;
 import dev.tasuki.runs.view.asked.HeldCard;
+import dev.tasuki.runs.view.asked.PreviewCard;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
@@ -30,10 +31,15 @@ record AskedNotice(RunView view, Locale language, ZoneId zone) {
   List<String> of(OpenApproval request, List<String> why) {
     ApprovalCard card = ApprovalCard.of(view, request, language, this::local);
     List<String> lines = new ArrayList<>(List.of(card.headline()));
+    card.previews().losses().ifPresent(losses -> lines.add("⚠ " + losses.plain()));
     if (!card.explanation().isEmpty()) {
       lines.add(String.join(" ", card.explanation()));
     }
     lines.addAll(rows(card, CardRow.Place.WARNING));
+    for (PreviewCard preview : card.previews().cards().stream().limit(1).toList()) {
+      String command = "tasuki show " + view.id() + " --preview";
+      lines.add(text("asked.preview.elsewhere", command) + " · " + preview.plain());
+    }
     List<String> last = new ArrayList<>();
     why.stream().filter(line -> !line.isBlank()).forEach(last::add);
     last.addAll(rows(card, CardRow.Place.SUBJECT, CardRow.Place.DECISION));

@@ -39,6 +39,7 @@ import dev.tasuki.runs.view.parts.OpenItems;
 import dev.tasuki.runs.view.parts.RunProgress;
 import dev.tasuki.runs.view.parts.RunResults;
 import dev.tasuki.runs.view.parts.StartDetails;
+import dev.tasuki.testing.SamplePreview;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
@@ -53,6 +54,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -270,6 +272,25 @@ final class StandingCheckTest {
     assertThatThrownBy(() -> change(proof)).hasMessageContaining("The value of node");
     run.input.put("node", "ip-10-0-1-18");
     assertThatThrownBy(() -> change(proof)).hasMessageContaining("2 objects");
+  }
+
+  @Test
+  void thePreviewInTheCallIsJudgedWhateverTheClaimHasSaid() {
+    run.deferred.put("preview", "${steps.plan}");
+    StandingProof proof = claim(false).proof().orElseThrow();
+    GateRequest gate =
+        new GateRequest("node-replace", "act", Risk.DISRUPTIVE, Forgery.TARGET, List.of());
+    Function<Object, List<String>> applying =
+        preview -> {
+          run.input.put("preview", preview);
+          return check.check(call(proof), run.contractOf("script.run"), gate, run.caller());
+        };
+
+    assertThat(applying.apply(SamplePreview.with(Map.of()))).containsExactly("hanako");
+    assertThatThrownBy(() -> applying.apply(SamplePreview.destroying("db")))
+        .hasMessageContaining("destroys or replaces");
+    assertThatThrownBy(() -> applying.apply(SamplePreview.with(Map.of("changed", 1))))
+        .hasMessageContaining("2 objects");
   }
 
   @Test

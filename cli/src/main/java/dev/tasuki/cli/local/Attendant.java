@@ -4,9 +4,12 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Terminal;
 import dev.tasuki.cli.run.OutputWatch;
+import dev.tasuki.cli.run.WholePreviews;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.asked.ApprovalCard;
+import dev.tasuki.runs.view.asked.PreviewCards;
 import dev.tasuki.runs.view.loop.ItemState;
 import dev.tasuki.values.time.LoadAwareDeadline;
 import java.io.IOException;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Follows a run and its child runs, and gets the user's answers, until they end or have to wait.
@@ -66,7 +70,7 @@ final class Attendant {
         Optional<Stop> stop = next(runs);
         if (stop.isPresent() && (!stop.get().waiting().isEmpty() || family.isClosed())) {
           if (stop.get().waiting().isEmpty()) {
-            report.display().end(runs, report.screen().clock().instant());
+            end(runs);
           }
           return new Stop(
               stop.get().runs().stream().map(family::unfolded).toList(), stop.get().waiting());
@@ -119,7 +123,7 @@ final class Attendant {
     if (open.stream().anyMatch(Attendant::isActing)) {
       return Optional.empty();
     }
-    items.forEach(report::ask);
+    items.forEach(this::ask);
     unusedDigits.ifPresent(report::otherDigest);
     return Optional.of(new Stop(runs, items));
   }
@@ -129,7 +133,7 @@ final class Attendant {
         unusedDigits.flatMap(
             digits -> items.stream().filter(it -> it.digest().startsWith(digits)).findFirst());
     if (named.isPresent()) {
-      report.ask(named.get());
+      ask(named.get());
       report.answered(options.to(named.get(), command).sendTo(services.api(), named.get()));
       folder.saveAnswer(named.get().digest(), options.word());
       unusedDigits = Optional.empty();
@@ -141,7 +145,7 @@ final class Attendant {
    * After a refused answer, such as one to a request that has changed, the next round asks again.
    */
   private boolean answeredByUser(OpenItem item) {
-    report.ask(item);
+    ask(item);
     Optional<UserReply> reply =
         new Prompts(report.screen()).ask(item, () -> report.askInDetail(item));
     try {
@@ -150,6 +154,30 @@ final class Attendant {
       report.screen().complain(String.valueOf(e.getMessage()));
     }
     return reply.isPresent();
+  }
+
+  /** No other command reaches this run, so a long preview is printed whole above its request. */
+  private void ask(OpenItem item) {
+    if (item instanceof OpenItem.Gate gate) {
+      printWhole(
+          gate.run(),
+          ApprovalCard.of(
+                  gate.run(), gate.request(), report.screen().language(), UnaryOperator.identity())
+              .previews());
+    }
+    report.ask(item);
+  }
+
+  private void end(List<RunView> runs) {
+    RunView run = runs.getFirst();
+    if (PreviewCards.areResultOf(run)) {
+      printWhole(run, PreviewCards.ofSteps(run, report.screen().language()));
+    }
+    report.display().end(runs, report.screen().clock().instant());
+  }
+
+  private void printWhole(RunView run, PreviewCards previews) {
+    new WholePreviews(services.api(), report.screen(), run).printTruncated(previews);
   }
 
   /** The command does not stop in the middle of a step that runs beside a waiting one. */

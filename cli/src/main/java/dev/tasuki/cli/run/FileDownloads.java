@@ -55,11 +55,8 @@ public record FileDownloads(Api api, Terminal terminal, String run) {
         line(Text.of("attachment.secret-not-served", file.name()));
         continue;
       }
-      byte[] content = api.bytes(path() + "/" + Api.encoded(file.id()));
-      FileReference got = FileReference.of(file.name(), content);
-      if (!got.equals(file.reference())) {
-        throw failure(Text.of("cli.files.differs", got.name()));
-      }
+      byte[] content = content(file);
+      FileReference got = file.reference();
       String origin = file.step().isEmpty() ? file.field() : file.step() + "." + file.field();
       try {
         Path saved =
@@ -74,6 +71,24 @@ public record FileDownloads(Api api, Terminal terminal, String run) {
         throw failure(Text.of("cli.files.unwritten", got.name(), folder, e.getReason()));
       }
     }
+  }
+
+  /** The content of the preview whose digest has these hexadecimal digits. */
+  byte[] preview(String digits) {
+    return content(
+        list().stream()
+            .filter(file -> file.isPreview(digits))
+            .findFirst()
+            .orElseThrow(() -> failure(Text.of("attachment.preview-gone"))));
+  }
+
+  private byte[] content(RunFile file) {
+    byte[] content = api.bytes(path() + "/" + Api.encoded(file.id()));
+    FileReference got = FileReference.of(file.name(), content);
+    if (!got.equals(file.reference())) {
+      throw failure(Text.of("cli.files.differs", got.name()));
+    }
+    return content;
   }
 
   private void write(Path file, byte[] content) throws IOException {

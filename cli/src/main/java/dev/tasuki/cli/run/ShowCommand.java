@@ -4,6 +4,7 @@ import dev.tasuki.cli.Api;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.Terminal;
+import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.file.RunFile;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.LoopText;
@@ -62,6 +63,11 @@ public final class ShowCommand extends OneRunCommand {
       description = "Prints this output, a list, as CSV.")
   String csv = "";
 
+  @Option(
+      names = "--preview",
+      description = "Prints the whole text of its previews, such as a plan.")
+  boolean preview;
+
   @Option(names = "--files", description = "Lists the files that it was given or has returned.")
   boolean files;
 
@@ -73,6 +79,12 @@ public final class ShowCommand extends OneRunCommand {
     if (!csv.isEmpty()) {
       byte[] table = api().bytes(RunPaths.whole(run) + "/tables/" + Api.encoded(csv));
       terminal().print(new String(table, StandardCharsets.UTF_8));
+      return ExitCode.DONE;
+    }
+    if (preview) {
+      Api api = api();
+      new WholePreviews(api, terminal(), api.get(RunPaths.whole(run), RunPage.class).value().view())
+          .printAll();
       return ExitCode.DONE;
     }
     if (files || download.isPresent()) {

@@ -10,6 +10,9 @@ import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.asked.AskedCard;
 import dev.tasuki.runs.view.asked.CardRow;
+import dev.tasuki.runs.view.asked.DiffLine;
+import dev.tasuki.runs.view.asked.PreviewCard;
+import dev.tasuki.runs.view.asked.PreviewCards;
 import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
@@ -83,6 +86,10 @@ final class ObservedAnswers {
               AskedCard.all(view, Locale.ENGLISH, UnaryOperator.identity()).stream()
                   .limit(MOST_LINES)
                   .map(Awaited::of)
+                  .toList(),
+              PreviewCards.all(view, Locale.ENGLISH).stream()
+                  .limit(MOST_LINES)
+                  .map(Previews::of)
                   .toList()));
     }
   }
@@ -95,7 +102,26 @@ final class ObservedAnswers {
       List<FindingAnswers.Next> next,
       Optional<FindingAnswers.Diagnosed> diagnosis,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Effect> effects,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Awaited> awaited) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Awaited> awaited,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Previews> previews) {}
+
+  /**
+   * The previews of one approval request, or of the run's steps.
+   *
+   * @param summary begins with what is destroyed
+   * @param text the first lines of the first preview
+   * @param truncated whether there is more text, which users read on the run's page
+   */
+  record Previews(List<String> summary, List<String> text, boolean truncated) {
+    static Previews of(PreviewCards previews) {
+      PreviewCard first = previews.cards().getFirst();
+      return new Previews(
+          ShortList.of(
+              previews.plain().stream().map(it -> Bounded.line(it, LONGEST)).toList(), MOST_LINES),
+          first.lines().stream().map(DiffLine::text).toList(),
+          first.truncated() || previews.cards().size() > 1);
+    }
+  }
 
   /** An approval request, a form or a held step, with the rows that users see of it. */
   record Awaited(String title, List<String> rows) {

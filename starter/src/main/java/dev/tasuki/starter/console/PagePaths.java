@@ -49,6 +49,11 @@ public final class PagePaths {
     return runbook(runbook) + "?again=" + WebUi.encoded(run);
   }
 
+  /** The whole text of a preview, by the hexadecimal digits of its digest. */
+  public static String preview(String run, String digits) {
+    return run(run) + ConsoleLinks.PREVIEWS + digits;
+  }
+
   /** The CSV of an output that is a list. */
   public static String table(String run, String output) {
     return run(run) + "/tables/" + WebUi.encoded(output);

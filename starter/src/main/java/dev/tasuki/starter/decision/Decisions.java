@@ -1,6 +1,8 @@
 package dev.tasuki.starter.decision;
 
 import dev.tasuki.catalogue.Catalogue;
+import dev.tasuki.catalogue.script.PreviewFacts;
+import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.protocol.api.AnswerRequest;
 import dev.tasuki.protocol.api.CommandRequest;
@@ -41,7 +43,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -301,7 +305,10 @@ public final class Decisions {
   }
 
   private static String line(CoveredStep step) {
-    return step.path() + ": " + step.action() + " " + Bounded.line(step.input().toString(), 300);
+    Map<String, Object> input = new TreeMap<>(step.input());
+    PreviewFacts.of(step.action(), input)
+        .ifPresent(it -> input.put(RunScript.PREVIEW, it.inWords().english()));
+    return step.path() + ": " + step.action() + " " + Bounded.line(input.toString(), 300);
   }
 
   private static Text others(RunView view) {

@@ -65,6 +65,20 @@ public final class RunFiles {
                 RunbookError.RUN_UNKNOWN, Text.of("attachment.unknown", Bounded.line(id, 70))));
   }
 
+  /**
+   * The whole text of a preview, by the hexadecimal digits of its digest, which are outside text.
+   *
+   * @throws RunbookException {@code RUN_UNKNOWN}
+   */
+  public RunFile preview(String digits) {
+    return returnedIds().stream()
+        .flatMap(id -> returned(List.of(id)).stream())
+        .filter(file -> file.isPreview(digits))
+        .findFirst()
+        .orElseThrow(() ->
+            new RunbookException(RunbookError.RUN_UNKNOWN, Text.of("attachment.preview-gone")));
+  }
+
   /** The content of a file that {@link #find} has returned, unless it is secret. */
   public byte[] content(RunFile file) {
     if (file.reference().secret()) {

@@ -1,6 +1,7 @@
 package dev.tasuki.starter.standing;
 
 import dev.tasuki.catalogue.Inverse;
+import dev.tasuki.catalogue.script.PreviewFacts;
 import dev.tasuki.protocol.activity.SharedCall;
 import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.protocol.api.StandingView;
@@ -287,6 +288,11 @@ record TermsText(
             List.of(
                 Text.of("standing.line.counts", terms.mostObjects(), terms.usesPerDay()),
                 Text.of("standing.line.until", terms.until())));
+    if (gated(true)
+        .map(GatedSteps::action)
+        .anyMatch(it -> PreviewFacts.isGiven(it.action(), it.with()))) {
+      lines.add(Text.of("standing.line.previews"));
+    }
     for (Loss loss : Loss.values()) {
       if (terms.losses().contains(loss.word())) {
         lines.add(Text.of("standing.line.loss-accepted", loss.inWords()));

@@ -1387,6 +1387,27 @@ components:
             undoable: { type: integer }
             staying: { type: integer }
             undone: { type: integer }
+        previews:
+          type: array
+          items:
+            type: object
+            properties:
+              path: { type: string }
+              preview:
+                type: object
+                properties:
+                  summary: { type: string }
+                  added: { type: integer, format: int64 }
+                  changed: { type: integer, format: int64 }
+                  destroyed: { type: integer, format: int64 }
+                  losses: { type: array, items: { type: string } }
+                  moreLosses: { type: integer, format: int64 }
+                  nothing: { type: boolean }
+                  forecast: { type: boolean }
+                  text: { type: string }
+                  truncated: { type: boolean }
+                  whole: { type: string }
+                  file: { type: string }
     RunChange:
       type: object
       required: [path, action, what, certain, undo, approvedBy, at]

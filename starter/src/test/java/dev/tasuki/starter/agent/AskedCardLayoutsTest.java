@@ -69,9 +69,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every front end shows every row of a card. {@code ChatWebhooksTest} has the chat webhooks. */
 final class AskedCardLayoutsTest {
-  private static final Instant ASKED = Instant.parse("2026-11-22T03:00:00Z");
+  static final Instant ASKED = Instant.parse("2026-11-22T03:00:00Z");
   private static final Person TARO = new Person("taro", List.of());
-  private static final MessageContext SLACK =
+  static final MessageContext SLACK =
       new MessageContext(
           new Mentions(
               new People(new TreeMap<>(), new TreeMap<>()),
@@ -153,7 +153,7 @@ final class AskedCardLayoutsTest {
         Fidelity.FULL);
   }
 
-  private static RunView waitingFor(String field, Object what) {
+  static RunView waitingFor(String field, Object what) {
     return Json.convert(
         Map.ofEntries(
             entry("id", "node-replace:prod-a:7f3ak29q5d"),
@@ -505,7 +505,7 @@ final class AskedCardLayoutsTest {
     return texts.stream().map(AskedCardLayoutsTest::bare).toList();
   }
 
-  private static Map<String, String> forUsers(RunView run, Locale language) {
+  static Map<String, String> forUsers(RunView run, Locale language) {
     return Map.of(
         "terminal",
         bare(
@@ -540,7 +540,7 @@ final class AskedCardLayoutsTest {
         Optional.empty());
   }
 
-  private static String console(RunView run, Locale language) {
+  static String console(RunView run, Locale language) {
     Visit visit = visit(language);
     String waiting = run.open().forms().isEmpty() ? "held" : "form";
     StringOutput page = new StringOutput();

@@ -153,7 +153,7 @@ final class PreviewsTest {
     World world = previewing("first", "rest").reports(RUN, FAILED).go().approve(APPROVER);
     assertThat(asked(world)).isEqualTo("rest");
     assertThat(Text.inEnglish(request(world).differenceTexts()))
-        .singleElement()
+        .first()
         .asString()
         .contains("exit 3");
     assertThat(applied(world)).containsExactly("first");

@@ -14,6 +14,9 @@ public record ConsoleLinks(Optional<String> origin) {
   /** The path of the inbox, below which all other pages are. */
   public static final String ROOT = "/console";
 
+  /** Stands between the path of a run and the digits of a preview's digest. */
+  public static final String PREVIEWS = "/previews/";
+
   public static final ConsoleLinks OFF = new ConsoleLinks(Optional.empty());
 
   public static ConsoleLinks of(TasukiConfiguration configuration) {

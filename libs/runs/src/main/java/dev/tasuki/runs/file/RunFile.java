@@ -38,6 +38,11 @@ public record RunFile(
     return new FileReference(name, size, digest);
   }
 
+  /** Whether it is the whole text of a preview, and its digest has these hexadecimal digits. */
+  public boolean isPreview(String digits) {
+    return field.equals("whole") && digest.equals("sha256:" + digits);
+  }
+
   /** Where it comes from. */
   public Text origin() {
     return step.isEmpty()

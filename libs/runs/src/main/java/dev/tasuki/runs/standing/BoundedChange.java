@@ -2,10 +2,13 @@ package dev.tasuki.runs.standing;
 
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.argocd.RollBackApplication;
+import dev.tasuki.catalogue.script.PreviewFacts;
+import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.catalogue.systems.Notifications;
 import dev.tasuki.runs.signed.Rerun;
 import dev.tasuki.values.json.LeavesOutEmpty;
+import dev.tasuki.values.message.Text;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -68,6 +71,23 @@ public record BoundedChange(
             && Boolean.TRUE.equals(input.get("prune")));
   }
 
+  /** Why its script's preview needs a person, if it has one that does. */
+  Optional<Text> whyPreviewAsks() {
+    if (!PreviewFacts.isGiven(action, input)) {
+      return Optional.empty();
+    }
+    Optional<PreviewFacts> change = PreviewFacts.of(action, input);
+    if (change.filter(PreviewFacts::destroys).isPresent()) {
+      return Optional.of(Text.of("standing.outside.destroys", path));
+    }
+    if (change.filter(it -> it.preview().forecast()).isPresent()) {
+      return Optional.of(Text.of("standing.outside.forecast", path));
+    }
+    return change.filter(PreviewFacts::hasAllCounts).isPresent()
+        ? Optional.empty()
+        : Optional.of(Text.of("standing.outside.uncounted", path));
+  }
+
   /**
    * A key for each object that it changes, as far as those are known. A key names the place, the
    * step as it is written, and this call of that step.
@@ -82,12 +102,17 @@ public record BoundedChange(
     }
     SortedMap<String, Object> place = new TreeMap<>(input);
     place.keySet().removeIf(name -> !targetFields.isEmpty() && !targetFields.contains(name));
+    Optional<PreviewFacts> previewed = PreviewFacts.of(action, input);
+    // Two plans on one runner change different things, so their counts add up.
+    if (previewed.isPresent()) {
+      place.put(RunScript.PREVIEW, run + " " + path);
+    }
     long count =
         Stream.concat(
                 place.values().stream().filter(List.class::isInstance),
                 SELECTED.stream().flatMap(name -> Stream.ofNullable(facts.get(name))))
             .mapToLong(BoundedChange::size)
-            .reduce(1, Math::max);
+            .reduce(Math.max(1, previewed.map(PreviewFacts::addedOrChanged).orElse(0L)), Math::max);
     String step = Rerun.key(place) + " " + shortKey(action, path.replaceAll("\\.\\d+", ""));
     return LongStream.range(0, Math.min(count, MOST_OBJECTS + 1))
         .mapToObj(number -> step + " " + shortKey(run, path, number))

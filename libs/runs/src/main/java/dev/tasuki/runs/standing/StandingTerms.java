@@ -153,7 +153,8 @@ public record StandingTerms(
             Stream.of(Loss.values())
                 .filter(loss -> change.loses(loss) && !losses.contains(loss.word()))
                 .map(loss -> Text.of("standing.outside.loss", change.path(), loss.inWords())))
-        .findFirst();
+        .findFirst()
+        .or(change::whyPreviewAsks);
   }
 
   private static Stream<Text> outside(String name, ValueBound bound, Optional<?> value) {

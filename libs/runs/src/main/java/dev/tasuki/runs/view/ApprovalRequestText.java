@@ -40,11 +40,13 @@ final class ApprovalRequestText {
     List<String> lines = new ArrayList<>();
     lines.add(
         TerminalColour.WAITING.write(
-            Text.of("view.question", WaitText.whole(card.headline())).in(language),
-            style.color()));
+            Text.of("view.question", WaitText.whole(card.headline())).in(language), style.color()));
+    PreviewText previews = new PreviewText(style, view);
+    lines.addAll(previews.losses(card.previews()));
     // The text may quote outside data. The margin keeps its lines from passing as Tasuki's.
     card.explanation().forEach(line -> lines.add(INDENT + "│" + WaitText.indented(line)));
     lines.addAll(WaitText.warnings(card));
+    card.previews().cards().forEach(preview -> lines.addAll(previews.lines(preview)));
     lines.add(INDENT + card.lead());
     card.changes().forEach(change -> lines.addAll(change(change)));
     for (ApprovalCard.Cleanup cleanup : card.cleanups()) {
@@ -56,6 +58,8 @@ final class ApprovalRequestText {
       }
     }
     card.scripts().forEach(script -> script.lines().forEach(line -> lines.add(INDENT + line)));
+    // The beginning of a long request has left the screen when the user answers.
+    lines.addAll(previews.losses(card.previews()));
     TextColumns table =
         WaitText.table(
             card.rows().stream()

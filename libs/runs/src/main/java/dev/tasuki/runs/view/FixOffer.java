@@ -3,6 +3,7 @@ package dev.tasuki.runs.view;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.view.asked.ChangeWords;
+import dev.tasuki.runs.view.asked.PreviewCards;
 import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.RunProposal;
@@ -123,7 +124,9 @@ public record FixOffer(
    * finding above it. What is dangerous and has no undo, or is irreversible, is confirmed again.
    */
   public static boolean isApprovedAtOnce(RunView run, OpenApproval request) {
-    if (run.start().origin().isEmpty() || !request.confirm().isEmpty()) {
+    if (run.start().origin().isEmpty()
+        || !request.confirm().isEmpty()
+        || PreviewCards.destroy(request)) {
       return false;
     }
     if (request.risk() != Risk.DANGEROUS) {

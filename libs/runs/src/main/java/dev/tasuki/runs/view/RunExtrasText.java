@@ -2,6 +2,7 @@ package dev.tasuki.runs.view;
 
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.TextColumns.Cell;
+import dev.tasuki.runs.view.asked.PreviewCards;
 import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.values.json.Json;
@@ -38,6 +39,11 @@ final class RunExtrasText {
    */
   List<String> lines(RunView view, Function<Instant, String> clock) {
     List<String> lines = new ArrayList<>();
+    PreviewCards previews = PreviewCards.ofSteps(view, language);
+    if (!previews.cards().isEmpty() && (style.details() || PreviewCards.areResultOf(view))) {
+      lines.add("");
+      lines.addAll(new PreviewText(style, view).lines(previews));
+    }
     TextColumns answers = new TextColumns();
     view.answers()
         .forEach(one ->

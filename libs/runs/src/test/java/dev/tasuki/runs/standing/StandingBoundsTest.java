@@ -12,10 +12,12 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.start.Target;
+import dev.tasuki.testing.SamplePreview;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -138,6 +140,44 @@ final class StandingBoundsTest {
     assertThat(
             TERMS.whyOutside(change(Risk.DANGEROUS, false, Map.of("namespace", "shop"), Map.of())))
         .isPresent();
+  }
+
+  private static BoundedChange applying(String step, Object preview) {
+    return new BoundedChange(
+        step,
+        "script.run",
+        Risk.DISRUPTIVE,
+        "none",
+        false,
+        new TreeMap<>(Map.of("host", "infra-1", "preview", preview)),
+        List.of(),
+        new TreeMap<>(),
+        List.of("host"));
+  }
+
+  private static String whyNot(Object preview) {
+    return TERMS.whyOutside(applying("apply", preview)).map(Text::english).orElse("");
+  }
+
+  @Test
+  void onlyAPreviewThatCountsEverythingAndDestroysNothingIsCovered() {
+    assertThat(whyNot(SamplePreview.with(Map.of()))).isEmpty();
+    assertThat(whyNot(SamplePreview.with(Map.of("destroyed", 1)))).contains("destroys");
+    assertThat(whyNot(SamplePreview.with(Map.of("losses", List.of("db"))))).contains("destroys");
+    assertThat(whyNot(SamplePreview.with(Map.of("forecast", true)))).contains("forecast");
+    for (String count : List.of("added", "changed", "destroyed")) {
+      assertThat(whyNot(SamplePreview.without(count))).contains("all three counts");
+    }
+    assertThat(whyNot(Map.of("destroyed", 0))).contains("all three counts");
+  }
+
+  @Test
+  void whatPreviewsAddOrChangeCountsAsObjectsEvenOnOneHost() {
+    Object preview = SamplePreview.with(Map.of("added", 2, "changed", 3));
+    List<String> keys = new ArrayList<>(applying("network", preview).objects("run"));
+    assertThat(BoundedChange.count(keys)).isEqualTo(5);
+    keys.addAll(applying("database", preview).objects("run"));
+    assertThat(BoundedChange.count(keys)).isEqualTo(10);
   }
 
   @Test

@@ -70,7 +70,9 @@ public sealed interface Block {
       return new RichText(List.of(new Paragraph("rich_text_section", parts)));
     }
 
-    /** Lines of data. They need no escaping here, so none of their characters is lost to a limit. */
+    /**
+     * Lines of data. They need no escaping here, so none of their characters is lost to a limit.
+     */
     public static RichText ofData(List<String> lines) {
       return of(
           List.of(
@@ -78,6 +80,12 @@ public sealed interface Block {
                   lines.stream()
                       .map(line -> SlackText.plain(line, Integer.MAX_VALUE))
                       .collect(Collectors.joining("\n")))));
+    }
+
+    /** Text in a fixed-width font. */
+    public static RichText preformatted(String text) {
+      return new RichText(
+          List.of(new Paragraph("rich_text_preformatted", List.of(Part.text(text)))));
     }
 
     /** A label above text in a fixed-width font. */

@@ -6,6 +6,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.asked.ApprovalCard;
 import dev.tasuki.runs.view.asked.AskedChange;
 import dev.tasuki.runs.view.asked.CardRow;
+import dev.tasuki.runs.view.asked.Losses;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.slack.blockkit.Block;
@@ -56,7 +57,12 @@ public final class ApprovalRequestMessage {
     String text =
         String.join(
             "\n",
-            SlackText.line(Text.of("chat.question.title", request.ask()).in(language), LONGEST),
+            previews(view, card(view, request), false)
+                    .lossesInALine()
+                    .map(it -> it + "\n")
+                    .orElse("")
+                + SlackText.line(
+                    Text.of("chat.question.title", request.ask()).in(language), LONGEST),
             Text.of(
                     "chat.question.where",
                     SlackText.line(view.title(), LONGEST),
@@ -81,6 +87,10 @@ public final class ApprovalRequestMessage {
     return ApprovalCard.of(view, request, language, UnaryOperator.identity());
   }
 
+  private PreviewBlocks previews(RunView view, ApprovalCard card, boolean whole) {
+    return new PreviewBlocks(card.previews(), view, around.pages().apply(view), language, whole);
+  }
+
   private List<Block> blocks(RunView view, OpenApproval request, boolean whole) {
     ApprovalCard card = card(view, request);
     List<Block> blocks = new ArrayList<>();
@@ -88,6 +98,8 @@ public final class ApprovalRequestMessage {
     blocks.add(
         Block.Named.header(
             TITLE + Text.of("chat.question.title", "").in(language).length(), title));
+    PreviewBlocks previews = previews(view, card, whole);
+    previews.losses().ifPresent(blocks::add);
     List<String> explanation = new ArrayList<>(card.explanation());
     if (title.length() > Block.Header.LONGEST) {
       explanation.addFirst(card.headline());
@@ -96,7 +108,6 @@ public final class ApprovalRequestMessage {
       blocks.add(Block.RichText.ofData(explanation));
     }
     Lines.section(CardLines.warnings(card), language, LONGEST_BESIDE).ifPresent(blocks::add);
-    blocks.add(Block.Section.of(card.changes().isEmpty() ? card.lead() : "*" + card.lead() + "*"));
     List<Block> last = new ArrayList<>();
     Lines.section(new StepLines(language).cleanups(card, whole), language, LONGEST_BESIDE)
         .ifPresent(last::add);
@@ -105,17 +116,19 @@ public final class ApprovalRequestMessage {
     // A window may have several approval requests, and Slack takes an id once.
     last.add(whole ? Block.Section.of(subject) : Block.Named.section(TARGET, subject));
     last.addAll(Lines.sections(deciding(view, request, card, whole)));
-    last.add(buttons(view, request, whole));
+    last.add(buttons(view, request, card, whole));
     last.add(Block.Context.of(smallPrint(view, whole)));
-    int room =
-        (whole ? LONGEST_WINDOW : SlackMessage.LONGEST_BLOCKS)
-            - SlackMessage.length(blocks)
-            - SlackMessage.length(last);
+    int free = (whole ? LONGEST_WINDOW : SlackMessage.LONGEST_BLOCKS) - SlackMessage.length(last);
+    List<Block> previewed = previews.cards((free - SlackMessage.length(blocks)) / 3);
+    blocks.addAll(previewed);
+    blocks.add(Block.Section.of(card.changes().isEmpty() ? card.lead() : "*" + card.lead() + "*"));
+    int room = free - SlackMessage.length(blocks);
     String elsewhere = open(view) + " · " + SlackText.code("tasuki show " + view.id(), LONGEST);
     List<Block> scripts =
         ScriptBlocks.of(card.scripts(), (room - 2 * RESERVE) * 2 / 3, elsewhere, language);
     int left = room - RESERVE - SlackMessage.length(scripts);
-    blocks.addAll(steps(view, card, left, MOST_STEP_BLOCKS - scripts.size(), whole));
+    blocks.addAll(
+        steps(view, card, left, MOST_STEP_BLOCKS - previewed.size() - scripts.size(), whole));
     blocks.addAll(scripts);
     blocks.addAll(last);
     return blocks;
@@ -240,7 +253,10 @@ public final class ApprovalRequestMessage {
     return parts;
   }
 
-  private Block buttons(RunView view, OpenApproval request, boolean whole) {
+  private Block buttons(RunView view, OpenApproval request, ApprovalCard card, boolean whole) {
+    Optional<Losses> losses = card.previews().losses();
+    String approve =
+        Text.of(losses.isPresent() ? "asked.losses.approve" : "chat.button.approve").in(language);
     String value =
         new ApprovalReference(view.id(), request.gate(), request.revision(), request.digest())
             .text();
@@ -249,11 +265,11 @@ public final class ApprovalRequestMessage {
             Text.of("chat.confirm.title").in(language),
             Text.of(
                     "chat.confirm.text",
-                    ShortText.of(request.ask(), 120),
+                    ShortText.of(losses.map(Losses::plain).orElse(request.ask()), 120),
                     view.target().name(),
                     view.target().environment())
                 .in(language),
-            Text.of("chat.button.approve").in(language),
+            approve,
             Text.of("chat.confirm.back").in(language));
     // No confirmation dialog is needed if the approver has to type the target's name.
     boolean asksAgain = request.confirm().isEmpty() && !FixOffer.isApprovedAtOnce(view, request);
@@ -261,18 +277,18 @@ public final class ApprovalRequestMessage {
         blockId(request),
         List.of(
             new Block.Button(
-                Block.Text.plain(Text.of("chat.button.approve").in(language), 75),
+                Block.Text.plain(approve, 75),
                 request.confirm().isEmpty()
                     ? ApprovalReference.APPROVE
                     : ApprovalReference.APPROVE_TYPED,
                 value,
-                "primary",
+                losses.isPresent() ? "danger" : "primary",
                 asksAgain ? Optional.of(confirm) : Optional.empty()),
             new Block.Button(
                 Block.Text.plain(Text.of("chat.button.deny").in(language), 75),
                 ApprovalReference.DENY,
                 value,
-                "danger",
+                losses.isPresent() ? "" : "danger",
                 Optional.empty()),
             Block.Button.of(
                 Text.of(whole ? "chat.button.refresh" : "chat.button.details").in(language),

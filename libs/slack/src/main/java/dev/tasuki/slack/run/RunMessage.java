@@ -11,6 +11,7 @@ import dev.tasuki.runs.view.ShownSteps;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.asked.PreviewCards;
 import dev.tasuki.runs.view.loop.ItemState;
 import dev.tasuki.runs.view.loop.LoopCard;
 import dev.tasuki.runs.view.parts.RunProposal;
@@ -55,6 +56,9 @@ public final class RunMessage {
 
   public SlackMessage of(RunView view) {
     StringBuilder text = new StringBuilder(SlackText.line(title(view), LONGEST_LINE));
+    if (PreviewCards.areResultOf(view)) {
+      previews(view, false).lossesInALine().ifPresent(line -> text.append('\n').append(line));
+    }
     for (String line : summary(view, 0, RunMessage::brief)) {
       if (text.length() + line.length() < SlackMessage.LONGEST_TEXT) {
         text.append('\n').append(line);
@@ -71,9 +75,21 @@ public final class RunMessage {
     List<Block> blocks = new ArrayList<>();
     blocks.add(Block.Header.of(title(view)));
     blocks.addAll(Lines.sections(summary(view, MOST_CHANGES, RunMessage::brief)));
-    blocks.addAll(buttons(view, "chat.button.details"));
-    blocks.add(Block.Context.of(smallPrint(view)));
+    List<Block> last = new ArrayList<>(buttons(view, "chat.button.details"));
+    last.add(Block.Context.of(smallPrint(view)));
+    if (PreviewCards.areResultOf(view)) {
+      PreviewBlocks previews = previews(view, false);
+      previews.losses().ifPresent(losses -> blocks.add(1, losses));
+      int free = SlackMessage.LONGEST_BLOCKS - SlackMessage.length(last);
+      blocks.addAll(previews.cards((free - SlackMessage.length(blocks)) / 2));
+    }
+    blocks.addAll(last);
     return blocks;
+  }
+
+  private PreviewBlocks previews(RunView view, boolean inWindow) {
+    return new PreviewBlocks(
+        PreviewCards.ofSteps(view, language), view, pages.apply(view), language, inWindow);
   }
 
   /** What is behind the button "Details": also the rest of the finding, parameters and steps. */
@@ -87,6 +103,9 @@ public final class RunMessage {
                 .toList(),
             language)
         .ifPresent(blocks::add);
+    PreviewBlocks previews = previews(view, true);
+    previews.losses().ifPresent(blocks::add);
+    blocks.addAll(previews.cards(SlackMessage.LONGEST_BLOCKS));
     List<String> steps = steps(view);
     blocks.addAll(Lines.sections(steps.stream().limit(MOST_LINES).toList()));
     if (steps.size() > MOST_LINES) {

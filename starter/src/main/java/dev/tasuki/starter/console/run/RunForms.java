@@ -13,6 +13,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepView;
 import dev.tasuki.runs.view.Stopped;
 import dev.tasuki.runs.view.asked.HeldCard;
+import dev.tasuki.runs.view.asked.PreviewCards;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
@@ -51,21 +52,23 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
   List<ActionForm> of(OpenApproval request, boolean yours) {
     List<ActionForm> forms = new ArrayList<>();
     if (yours) {
+      boolean destroys = PreviewCards.destroy(request);
+      ActionForm button =
+          destroys
+              ? ActionForm.of(UserCommand.APPROVE, text("asked.losses.approve")).danger()
+              : ActionForm.of(UserCommand.APPROVE, text("web.approve")).primary();
       ActionForm approve =
-          ActionForm.of(UserCommand.APPROVE, text("web.approve"))
-              .primary()
-              .saying(
-                  request.ask()
-                      + " "
-                      + text("web.approve.about", run.target().name(), run.target().environment()));
+          button.saying(
+              request.ask()
+                  + " "
+                  + text("web.approve.about", run.target().name(), run.target().environment()));
       forms.add(
           request.confirm().isEmpty()
               ? approve
               : approve.asking(Input.line("confirm", text("web.approve.type", request.confirm()))));
-      forms.add(
-          ActionForm.of(UserCommand.DENY, text("web.deny"))
-              .danger()
-              .asking(reason(UserCommand.DENY)));
+      ActionForm deny =
+          ActionForm.of(UserCommand.DENY, text("web.deny")).asking(reason(UserCommand.DENY));
+      forms.add(destroys ? deny : deny.danger());
     }
     if (request.confirm().isEmpty()
         && breakGlass.filter(it -> visit.person().groups().contains(it.group())).isPresent()) {

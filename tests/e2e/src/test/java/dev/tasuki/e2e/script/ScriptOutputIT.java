@@ -49,7 +49,8 @@ final class ScriptOutputIT {
         Sandbox sandbox = TestingTasuki.prepare(folder.resolve("sandbox"))) {
       SshHost host = hosts.start("vault");
       Path runbooks = Files.createDirectory(folder.resolve("runbooks"));
-      for (String name : List.of("hand-on.yaml", "take-over.yaml", "add-line.yaml")) {
+      for (String name :
+          List.of("hand-on.yaml", "take-over.yaml", "add-line.yaml", "apply-plan.yaml")) {
         Files.writeString(runbooks.resolve(name), ResourceText.of(getClass(), name));
       }
       String settings =
@@ -62,7 +63,7 @@ final class ScriptOutputIT {
                 deploy: { user: deploy, key: "file:%s" }
                 look: { user: look, key: "file:%s", reads: true }
               secrets: { admin: "file:%s" }
-              runbooks: [hand-on, take-over, add-line]
+              runbooks: [hand-on, take-over, add-line, apply-plan]
               targets: [prod-a]
               trust-runbook-authors: true
           """
@@ -77,6 +78,7 @@ final class ScriptOutputIT {
       sandbox.startAsProcess(Application.WORKER);
       sandbox.startStarter();
       new FileStory(sandbox, folder).play();
+      new PlanStory(sandbox).play();
       rotate(sandbox, host);
     }
   }

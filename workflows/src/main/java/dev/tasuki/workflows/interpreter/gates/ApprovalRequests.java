@@ -1,7 +1,5 @@
 package dev.tasuki.workflows.interpreter.gates;
 
-import dev.tasuki.runs.view.parts.OpenApproval;
-import dev.tasuki.values.message.ShortText;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.protocol.activity.Look;
@@ -12,9 +10,11 @@ import dev.tasuki.runs.standing.StandingProof;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.parts.ApprovalWindow;
+import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.AlteredInputs;
 import dev.tasuki.workflows.interpreter.context.Node;
@@ -183,6 +183,7 @@ final class ApprovalRequests {
       return;
     }
     gate.contents.rate(risk);
+    gate.addDifferences(Approvals.otherPreviews(before, gate.contents));
     for (GateMemory.Part part : gate.contents.parts()) {
       Node covered = run.tree.node(part.path());
       if (canPreview(part) && !part.looked()) {

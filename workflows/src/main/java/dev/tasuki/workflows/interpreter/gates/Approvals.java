@@ -3,6 +3,7 @@ package dev.tasuki.workflows.interpreter.gates;
 import com.google.common.collect.Comparators;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.script.PreviewFacts;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.protocol.activity.SharedCall;
@@ -231,9 +232,31 @@ final class Approvals {
   }
 
   private static Object beginning(Object value) {
+    Optional<PreviewFacts> preview = PreviewFacts.of(value);
+    if (preview.isPresent()) {
+      return preview.get().inWords().cut(SHOWN / 2).english() + " " + Json.digest(value);
+    }
     return value instanceof String text && text.length() > 2 * SHOWN
         ? text.substring(0, 2 * SHOWN)
         : value;
+  }
+
+  /** How the previews of scripts in a request differ from those in the request before it. */
+  static List<Text> otherPreviews(List<GateMemory.Part> before, RequestContents request) {
+    List<Text> differences = new ArrayList<>();
+    for (GateMemory.Part earlier : before) {
+      Optional<PreviewFacts> was = preview(earlier);
+      Optional<PreviewFacts> is =
+          was.flatMap(_ -> request.part(earlier.path())).flatMap(Approvals::preview);
+      if (is.isPresent() && !is.equals(was)) {
+        differences.add(is.get().differenceFrom(was.orElseThrow(), earlier.path()));
+      }
+    }
+    return differences;
+  }
+
+  private static Optional<PreviewFacts> preview(GateMemory.Part part) {
+    return PreviewFacts.of(part.shown().action(), part.input());
   }
 
   /** Lists how the step now differs from what was approved; empty if the approval covers it. */

@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.interpreter.gates;
 
+import dev.tasuki.catalogue.script.PreviewFacts;
 import dev.tasuki.protocol.standing.StandingClaim;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runs.standing.BoundedChange;
@@ -95,12 +96,14 @@ record StandingClaims(Run run, Approvals approvals, GateReviews reviews) {
         Optional.empty(), List.of(Text.of("standing.unanswered", failure.message())));
   }
 
+  /** A script's preview is made again after a lapse, and the claim judges the new one. */
   private boolean hasOnlyLapsed(GateMemory gate) {
+    List<Text> reasons =
+        gate.differences().stream().filter(it -> !PreviewFacts.isDifference(it)).toList();
     return run.memory.follows(RuleChange.WAITING_KEEPS_THE_STANDING_APPROVAL)
         && gate.standing(gate.revision()).isPresent()
-        && !gate.differences().isEmpty()
-        && gate.differences().stream()
-            .allMatch(it -> it.argumentOf("approval.lapsed", 0).isPresent());
+        && !reasons.isEmpty()
+        && reasons.stream().allMatch(it -> it.argumentOf("approval.lapsed", 0).isPresent());
   }
 
   /**

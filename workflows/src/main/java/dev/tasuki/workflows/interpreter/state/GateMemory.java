@@ -365,6 +365,10 @@ public final class GateMemory {
     return differenceTexts;
   }
 
+  public void addDifferences(List<Text> more) {
+    differenceTexts = Stream.concat(differenceTexts.stream(), more.stream()).toList();
+  }
+
   public void askAnew(List<Text> changed) {
 
     differenceTexts = changed;

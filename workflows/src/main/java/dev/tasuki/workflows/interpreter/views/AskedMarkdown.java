@@ -13,6 +13,7 @@ import dev.tasuki.runs.view.asked.AskedChange;
 import dev.tasuki.runs.view.asked.CardRow;
 import dev.tasuki.runs.view.asked.FormCard;
 import dev.tasuki.runs.view.asked.HeldCard;
+import dev.tasuki.runs.view.asked.PreviewCards;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
 /** Lays out what a run waits for as Markdown, with the commands that answer it. */
 record AskedMarkdown(RunView view, Locale language, ZoneId zone) {
   private static final int INPUT = 200;
+  private static final int MOST_PREVIEWS = 3;
   private static final int ABOUT_A_FIELD = 300;
 
   String text() {
@@ -61,8 +63,10 @@ record AskedMarkdown(RunView view, Locale language, ZoneId zone) {
     String answered = view.id() + ' ' + approval.gate();
     return List.of(
         Text.of("temporal-ui.run.question", escape(card.headline())).in(language),
+        card.previews().losses().map(it -> "**" + escape(it.plain()) + "**").orElse(""),
         card.explanation().stream().map(it -> escape(it)).collect(Collectors.joining("  \n")),
         rows(card, place -> place != CardRow.Place.DETAIL),
+        previews(card.previews()),
         commands(List.of("tasuki approve " + answered, "tasuki deny " + answered + " --reason …")),
         card.scripts().isEmpty()
             ? ""
@@ -70,6 +74,16 @@ record AskedMarkdown(RunView view, Locale language, ZoneId zone) {
         "**" + card.lead() + "**",
         String.join("\n", changes),
         inOneLine(card.rows(CardRow.Place.DETAIL)));
+  }
+
+  private String previews(PreviewCards previews) {
+    List<String> lines = new ArrayList<>();
+    previews.cards().stream().limit(MOST_PREVIEWS).forEach(it -> lines.add(escape(it.plain())));
+    if (!lines.isEmpty()) {
+      String command = code("tasuki show " + view.id() + " --preview");
+      lines.add(Text.of("asked.preview.elsewhere", command).in(language));
+    }
+    return String.join("\n\n", lines);
   }
 
   private List<String> form(OpenForm form) {

@@ -21,6 +21,7 @@ import dev.tasuki.runs.view.parts.RunLock;
 import dev.tasuki.runs.view.parts.RunProgress;
 import dev.tasuki.runs.view.parts.RunResults;
 import dev.tasuki.runs.view.parts.StartDetails;
+import dev.tasuki.runs.view.parts.StepPreview;
 import dev.tasuki.runs.view.parts.UnavailableFix;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
@@ -179,7 +180,7 @@ public final class RunViews {
     Open open = open(asked, fold, focus);
     List<ChangeList.ChangedStep> shown =
         run.changes.all().stream().filter(it -> fold.shows(it.node())).toList();
-    RunView view = view(open, changes.of(shown), steps.all(fold));
+    RunView view = view(open, changes.of(shown), steps.all(fold), steps.previews(fold));
     return AnswerViews.addTo(withLoops(view, asked, fold, selection), run.memory);
   }
 
@@ -241,7 +242,10 @@ public final class RunViews {
             open.first().isPresent());
     RunView view =
         view(
-            open, changes.of(run.changes.among(stack.subList(from, stack.size()))), window.steps());
+            open,
+            changes.of(run.changes.among(stack.subList(from, stack.size()))),
+            window.steps(),
+            List.of());
     return new RunExcerpt(
         folds ? withLoops(view, asked, fold, ItemSelection.SAMPLES) : view,
         window.before(),
@@ -249,7 +253,8 @@ public final class RunViews {
         from > 0);
   }
 
-  private RunView view(Open open, List<RunChange> changes, List<StepView> shown) {
+  private RunView view(
+      Open open, List<RunChange> changes, List<StepView> shown, List<StepPreview> previews) {
     RunState state = headline.state();
     StartRecord start = run.start.body();
     OpenItems items = items(open);
@@ -268,7 +273,7 @@ public final class RunViews {
         changes,
         shown,
         List.of(),
-        results(start, state));
+        results(start, state, previews));
   }
 
   private List<RunLock> locks() {
@@ -299,7 +304,7 @@ public final class RunViews {
         start.origin());
   }
 
-  private RunResults results(StartRecord start, RunState state) {
+  private RunResults results(StartRecord start, RunState state, List<StepPreview> previews) {
     return new RunResults(
         run.memory.report.evidence(),
         run.memory.report.proposals(),
@@ -311,6 +316,7 @@ public final class RunViews {
         state == RunState.DONE && start.mode() != Mode.EXECUTE && run.runbook.onlyReads()
             ? List.of(UnavailableFix.onlyReads(run.runbook.definition().id()))
             : List.of(),
-        run.memory.caveat());
+        run.memory.caveat(),
+        previews);
   }
 }

@@ -1,8 +1,12 @@
 package dev.tasuki.workflows.interpreter.views;
 
+import dev.tasuki.catalogue.script.PreviewFacts;
+import dev.tasuki.catalogue.script.PreviewScript;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.parts.StepPreview;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
@@ -22,6 +26,7 @@ final class StepViews {
   private static final int WINDOW = 60;
 
   private static final int BEFORE = 20;
+  private static final int MOST_PREVIEWS = 10;
 
   private final Run run;
 
@@ -57,6 +62,23 @@ final class StepViews {
         .filter(step -> step.ended().isPresent())
         .forEach(step -> ended.put(step.path(), step));
     return new Window(withOmissions(steps, waitsForUsers), from, body.size() - to);
+  }
+
+  /** The results of the latest preview steps, in order. Each of the others has only its line. */
+  List<StepPreview> previews(Fold fold) {
+    return fold.body.reversed().stream()
+        .flatMap(node -> preview(node).map(it -> new StepPreview(node.path, it.preview())).stream())
+        .limit(MOST_PREVIEWS)
+        .toList()
+        .reversed();
+  }
+
+  private Optional<PreviewFacts> preview(Node node) {
+    boolean previews =
+        node.step instanceof Step.Action action && action.action().equals(PreviewScript.NAME);
+    return previews && run.step(node).state() == StepState.DONE
+        ? run.step(node).result.output().flatMap(PreviewFacts::of)
+        : Optional.empty();
   }
 
   private List<StepView> withOmissions(List<StepView> steps, boolean looksAhead) {
@@ -156,7 +178,9 @@ final class StepViews {
         title,
         node.step instanceof Step.Action action ? action.action() : "",
         step.state(),
-        step.detail(),
+        step.detail().isEmpty()
+            ? preview(node).map(PreviewFacts::inWords).orElse(Text.EMPTY)
+            : step.detail(),
         step.calls.total(),
         step.time.started(),
         step.time.ended(),

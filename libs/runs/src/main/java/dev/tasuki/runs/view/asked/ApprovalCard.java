@@ -5,6 +5,7 @@ import static dev.tasuki.runs.view.asked.CardRow.Place.DETAIL;
 import static dev.tasuki.runs.view.asked.CardRow.Place.SUBJECT;
 import static dev.tasuki.runs.view.asked.CardRow.Place.WARNING;
 
+import dev.tasuki.catalogue.script.PreviewFacts;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.runs.binding.BoundPart;
@@ -17,6 +18,7 @@ import dev.tasuki.runs.view.parts.ExcludedApprover;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.VisibleText;
 import java.util.ArrayList;
@@ -44,6 +46,7 @@ import java.util.stream.Stream;
 public record ApprovalCard(
     String headline,
     List<String> explanation,
+    PreviewCards previews,
     String lead,
     List<AskedChange> changes,
     List<Cleanup> cleanups,
@@ -53,6 +56,7 @@ public record ApprovalCard(
   private static final int CHIEF_EFFECTS = 3;
   private static final int NAMED_CHANGES = 4;
   private static final int NAMED_PARTS = 20;
+  private static final int LONGEST_SHARES = 100;
 
   /**
    * A step that the approval covers too.
@@ -75,6 +79,8 @@ public record ApprovalCard(
   public static ApprovalCard of(
       RunView run, OpenApproval asked, Locale language, UnaryOperator<String> times) {
     OpenApproval request = RepeatedCode.everywhere(asked);
+    // A rerun adds its shares to the text that the run has cut.
+    String ask = ShortText.of(request.ask(), OpenApproval.LONGEST_ASK + LONGEST_SHARES);
     LoopRows loops = new LoopRows(request, language);
     boolean sameDryRun = dryRuns(request, language).size() == 1;
     List<ShownScript> scripts = scripts(run, request, language);
@@ -91,8 +97,9 @@ public record ApprovalCard(
                         run.leftOut().isPresent() ? loops.itemsLike(step.path()) : 1, language))
             .toList();
     return new ApprovalCard(
-        request.ask().lines().findFirst().orElse(""),
-        explanation(request.ask(), language),
+        ask.lines().findFirst().orElse(""),
+        explanation(ask, language),
+        previews(run, request, language),
         Text.of(request.steps().isEmpty() ? "asked.lead.none" : "asked.lead").in(language),
         changes,
         request.asides().stream().map(aside -> cleanup(run, aside, language)).toList(),
@@ -107,6 +114,16 @@ public record ApprovalCard(
       lines.add(Text.of("asked.text-cut", OpenApproval.LONGEST_ASK).in(language));
     }
     return List.copyOf(lines);
+  }
+
+  private static PreviewCards previews(RunView run, OpenApproval request, Locale language) {
+    List<PreviewCards.Source> sources = new ArrayList<>();
+    for (CoveredStep step : request.steps()) {
+      PreviewFacts.of(step.action(), step.input())
+          .map(it -> new PreviewCards.Source(title(run, step.path(), step.action(), language), it))
+          .ifPresent(sources::add);
+    }
+    return PreviewCards.of(sources, true, language);
   }
 
   private static List<ShownScript> scripts(RunView run, OpenApproval request, Locale language) {
@@ -279,7 +296,7 @@ public record ApprovalCard(
 
   private static List<String> dryRuns(OpenApproval request, Locale language) {
     return request.steps().stream()
-        .map(step -> ChangeWords.dryRun(step.fidelity(), language))
+        .map(step -> ChangeWords.dryRun(step, language))
         .distinct()
         .toList();
   }

@@ -48,7 +48,7 @@ public record AskedChange(
     List<String> effects = foreseen.stream().map(it -> it.in(language, times)).toList();
     List<String> summary =
         foreseen.stream().filter(it -> !isRemark(it)).map(it -> it.in(language, times)).toList();
-    String dryRun = ChangeWords.dryRun(step.fidelity(), language);
+    String dryRun = ChangeWords.dryRun(step, language);
     CardRows details = new CardRows(language, times);
     details.add(DETAIL, "action", step.action());
     if (step.facts().get(DeclaredAction.IMPLEMENTATION) instanceof String implementation) {

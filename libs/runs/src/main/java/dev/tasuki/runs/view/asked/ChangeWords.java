@@ -1,7 +1,8 @@
 package dev.tasuki.runs.view.asked;
 
-import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.script.PreviewFacts;
+import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
@@ -74,7 +75,9 @@ public final class ChangeWords {
         .orElse("");
   }
 
-  static String dryRun(Fidelity fidelity, Locale language) {
-    return Text.of("asked.dry-run." + fidelity.word()).in(language);
+  static String dryRun(CoveredStep step, Locale language) {
+    return PreviewFacts.of(step.action(), step.input()).isPresent()
+        ? Text.of("asked.preview.as-dry-run").in(language)
+        : Text.of("asked.dry-run." + step.fidelity().word()).in(language);
   }
 }

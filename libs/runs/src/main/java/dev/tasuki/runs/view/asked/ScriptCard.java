@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view.asked;
 
+import dev.tasuki.catalogue.script.PreviewFacts;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptCode;
 import dev.tasuki.catalogue.script.ScriptFolder;
@@ -57,6 +58,9 @@ public record ScriptCard(String title, List<Listing> listings) {
                   || VARIABLES.contains(name)
                   || name.equals(RunScript.FILES)
                   || name.equals(ScriptFolder.KEY));
+      if (PreviewFacts.of(action, input).isPresent()) {
+        other.remove(RunScript.PREVIEW);
+      }
       if (other.get("exitCodes") instanceof List<?> codes && Set.copyOf(codes).size() == 256) {
         other.put("exitCodes", "0-255");
       }

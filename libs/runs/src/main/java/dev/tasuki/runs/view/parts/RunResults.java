@@ -19,6 +19,7 @@ import java.util.TreeMap;
  * @param unavailable the offered runbooks that this reader cannot start
  * @param caveat {@code incomplete} if it is done without some of its work, or {@code check-failed}
  *     if it is refused because a check has found a fault
+ * @param previews the results of its latest steps of {@code script.preview}
  */
 public record RunResults(
     List<StoredEvidence> evidence,
@@ -28,10 +29,12 @@ public record RunResults(
     Optional<RunFinding> finding,
     Optional<String> fix,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UnavailableFix> unavailable,
-    Optional<String> caveat) {
+    Optional<String> caveat,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StepPreview> previews) {
   public RunResults {
     evidence = List.copyOf(evidence);
     proposals = List.copyOf(proposals);
+    previews = List.copyOf(previews);
     unavailable = List.copyOf(unavailable);
     outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
   }
@@ -44,15 +47,26 @@ public record RunResults(
       Optional<RunFinding> finding,
       Optional<String> fix,
       List<UnavailableFix> unavailable) {
-    this(evidence, proposals, outputs, verified, finding, fix, unavailable, Optional.empty());
+    this(
+        evidence,
+        proposals,
+        outputs,
+        verified,
+        finding,
+        fix,
+        unavailable,
+        Optional.empty(),
+        List.of());
   }
 
   public RunResults withFinding(Optional<RunFinding> other) {
-    return new RunResults(evidence, proposals, outputs, verified, other, fix, unavailable, caveat);
+    return new RunResults(
+        evidence, proposals, outputs, verified, other, fix, unavailable, caveat, previews);
   }
 
   public RunResults withUnavailable(List<UnavailableFix> others) {
-    return new RunResults(evidence, proposals, outputs, verified, finding, fix, others, caveat);
+    return new RunResults(
+        evidence, proposals, outputs, verified, finding, fix, others, caveat, previews);
   }
 
   public Optional<UnavailableFix> whyUnavailable(String runbook) {
@@ -61,6 +75,14 @@ public record RunResults(
 
   public RunResults withoutVerification() {
     return new RunResults(
-        evidence, proposals, outputs, Optional.empty(), finding, fix, unavailable);
+        evidence,
+        proposals,
+        outputs,
+        Optional.empty(),
+        finding,
+        fix,
+        unavailable,
+        Optional.empty(),
+        previews);
   }
 }
