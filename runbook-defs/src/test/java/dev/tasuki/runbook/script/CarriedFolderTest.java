@@ -90,6 +90,33 @@ class CarriedFolderTest {
   }
 
   @Test
+  void aPreviewHasTheFolderOfItsScriptAndNeitherCallsAnUnboundFile() throws IOException {
+    write(
+        "a.yaml",
+        RUNBOOK
+            + """
+              - { id: one, gate: Go, preview: ls, script.run: tofu apply, undo: date }
+              - id: two
+                gate: Go
+                folder: null
+                preview: ls
+                script.run: tofu apply -input=false "$TASUKI_PREVIEW"
+                undo: date
+            """);
+
+    List<RunnerCall> calls = RunnerCalls.of(pinned(load()));
+
+    assertThat(calls)
+        .filteredOn(call -> call.step().endsWith("Preview"))
+        .extracting(call -> call.with().containsKey("folder"))
+        .containsExactly(true, false);
+    assertThat(calls)
+        .flatMap(call ->
+            WrittenScript.calledFiles(call.action(), call.with(), _ -> true).orElseThrow().paths())
+        .isEmpty();
+  }
+
+  @Test
   void itsContentAndModesArePartOfTheDigestsButLocalCachesAreNot() throws IOException {
     String first = ungatedDigest();
     write("stack/.terraform/terraform.tfstate", "{}");

@@ -2,6 +2,7 @@ package dev.tasuki.runbook.parse.shortform;
 
 import dev.tasuki.catalogue.script.PreviewScript;
 import dev.tasuki.catalogue.script.RunScript;
+import dev.tasuki.catalogue.script.ScriptFolder;
 import dev.tasuki.runbook.outline.PreviewLinks;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
@@ -13,6 +14,7 @@ import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Rewrites the key {@code preview} of a script into a step of its own. */
 final class ShortPreview {
@@ -45,6 +47,11 @@ final class ShortPreview {
     List<Entry> keys =
         new ArrayList<>(List.of(ShortStep.entry(at, "id", ShortStep.text(at, name))));
     SHARED_KEYS.forEach(key -> change.mapping().entry(key).ifPresent(keys::add));
+    // A script that leaves out the folder is previewed without it.
+    Stream.concat(change.mapping().entries().stream(), change.inputs().stream())
+        .filter(it -> it.name().equals(ScriptFolder.KEY))
+        .findFirst()
+        .ifPresent(keys::add);
     YamlNode inputs = written.get().value();
     if (inputs instanceof Mapping map) {
       OWN_KEYS.forEach(key -> map.entry(key).ifPresent(keys::add));
