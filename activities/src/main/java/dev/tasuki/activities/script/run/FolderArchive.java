@@ -18,13 +18,13 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
  * Writes a folder as an archive that GNU tar, BusyBox and macOS unpack alike. The same folder gives
  * the same bytes, so a place that has them needs no second transfer.
  */
-final class FolderArchive {
+public final class FolderArchive {
   /** GNU tar warns of 1970, and ZIP files, as for Lambda, have no time before 1980. */
   private static final FileTime TIME = FileTime.from(Instant.parse("2000-01-01T00:00:00Z"));
 
   private FolderArchive() {}
 
-  static CarriedFile of(PackedFolder folder) {
+  public static CarriedFile of(PackedFolder folder) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (var tar = new TarArchiveOutputStream(new GZIPOutputStream(bytes), "UTF-8")) {
       tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);

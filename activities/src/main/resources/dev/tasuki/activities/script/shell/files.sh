@@ -45,6 +45,7 @@ copy_once() {
 
 # Anywhere else, a secret file would outlive its step. It is large, and so is not copied.
 find_secret() {
+  case $_path in /*) ;; *) _path=./$_path ;; esac
   _file=$_path
   check_returned || return 1
   [ "$_number" = 0 ] || return 0

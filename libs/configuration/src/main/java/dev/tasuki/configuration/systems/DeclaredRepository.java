@@ -37,7 +37,11 @@ public record DeclaredRepository(NamedSystem system, String name) {
       String name, Binder in, ValueForm<String> project, boolean followed) {
     ValueForm<String> path =
         ValueForms.like("\\.|(?!.*(^|/)\\.{1,2}(/|$))[^/\\s*][^\\s*]{0,200}", "apps/shop");
-    List<String> paths = followed ? in.values("paths", path) : in.requiredValues("paths", path);
+    List<String> readPaths = in.values("read-paths", path);
+    List<String> paths =
+        followed || !readPaths.isEmpty()
+            ? in.values("paths", path)
+            : in.requiredValues("paths", path);
     in.refuseEmpty("paths", Text.of("value.empty", "paths"), Text.of("repository.paths.hint"));
     List<String> addresses =
         in.values(
@@ -46,7 +50,7 @@ public record DeclaredRepository(NamedSystem system, String name) {
     return Map.of(
         "repositories." + name, in.required("project", project).orElse(""),
         "paths." + name, String.join(BETWEEN, paths),
-        "read-paths." + name, String.join(BETWEEN, in.values("read-paths", path)),
+        "read-paths." + name, String.join(BETWEEN, readPaths),
         "ungated-paths." + name, String.join(BETWEEN, in.values("ungated-paths", path)),
         "addresses." + name, String.join(BETWEEN, addresses));
   }

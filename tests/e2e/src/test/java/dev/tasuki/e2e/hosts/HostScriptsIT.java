@@ -101,6 +101,24 @@ final class HostScriptsIT {
   }
 
   @Test
+  void anEditOfTheFolderOrOfItsArchiveOnTheHostReachesNoStartedRun() throws IOException {
+    String run = world.begin("carry", Map.of("host", world.links.getFirst().address()));
+    world.runs.approve(run);
+    var _ =
+        world.runs.await(
+            run,
+            "asks again",
+            view -> !view.changes().isEmpty() && !view.open().approvals().isEmpty());
+
+    Files.writeString(world.sandbox.folder().resolve("runbooks/site/設定 1.yml"), "edited");
+    var _ = world.web.run("echo edited >$(ls /var/tmp/tasuki-*/archive.*)").ofSuccess();
+    world.runs.approve(run);
+
+    assertThat(world.awaitDone(run).results().outputs().values())
+        .containsExactly("- approved\n", "- approved\n");
+  }
+
+  @Test
   void theDoctorTriesEveryHostAndNamesADeadOne() throws IOException {
     int port = Ports.free();
     String dead = "127.0.0.1:" + port;

@@ -92,6 +92,13 @@ final class HostsSandbox implements AutoCloseable {
           folder.resolve(text.getKey() + ".yaml"),
           text.getValue().replace("append-line", text.getKey()));
     }
+    Files.writeString(
+        folder.resolve("carry.yaml"), ResourceText.of(HostsSandbox.class, "carry.yaml"));
+    Path site = Files.createDirectory(folder.resolve("site"));
+    Files.writeString(site.resolve("設定 1.yml"), "- approved\r\n");
+    Files.setPosixFilePermissions(
+        Files.writeString(site.resolve("deploy.sh"), "cat 設定*; echo scribble >'設定 1.yml'\n"),
+        PosixFilePermissions.fromString("rwx------"));
     return folder;
   }
 
@@ -103,7 +110,7 @@ final class HostsSandbox implements AutoCloseable {
           deploy: { user: deploy, key: "file:%s", sudo: app }
           look: { user: look, key: "file:%s", reads: true }
         secrets: { token: "file:%s" }
-        runbooks: [append-line, append-probed, append-briefly, restart-in-waves]
+        runbooks: [append-line, append-probed, append-briefly, restart-in-waves, carry]
         targets: [%s]
     """
         .formatted(

@@ -13,6 +13,7 @@ import dev.tasuki.activities.script.ReturnedFile;
 import dev.tasuki.activities.script.ScriptLaunch;
 import dev.tasuki.activities.script.ScriptObservation;
 import dev.tasuki.activities.script.ScriptState;
+import dev.tasuki.activities.script.run.FolderArchive;
 import dev.tasuki.activities.script.shell.RemoteShell;
 import dev.tasuki.activities.script.shell.ShellLimits;
 import dev.tasuki.activities.script.shell.ShellPlace;
@@ -23,8 +24,11 @@ import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.FileReference;
+import dev.tasuki.values.yaml.FolderOnDisk;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,6 +94,32 @@ abstract class ShellCases {
     if (reservation != null) {
       place.stop(reservation);
     }
+  }
+
+  @Test
+  void aFolderArrivesWithItsNamesModesAndLinks() throws IOException {
+    String name = "-設定 '$x'/" + "n".repeat(120);
+    Path stack = Files.createDirectories(home.resolve("stack/-設定 '$x'")).resolveSibling("");
+    Files.writeString(stack.resolve(name), "a\r\n\0");
+    Files.createSymbolicLink(stack.resolve(".link"), Path.of(name));
+    sh("printf '#!/bin/sh\\ncat .link' >stack/show && chmod +x stack/show");
+    CarriedFile archive = FolderArchive.of(new FolderOnDisk(stack).packed());
+
+    place.start(
+        reservation,
+        new ScriptLaunch(
+            List.of("./show"),
+            "",
+            Map.of(),
+            Map.of(),
+            LONG,
+            Map.of(ScriptLaunch.FOLDER, archive),
+            ScriptLaunch.Role.PLAIN),
+        () -> {});
+
+    ScriptObservation seen = end();
+    assertThat(seen.state()).isEqualTo(ended(0));
+    assertThat(text(seen.stdout())).isEqualTo("a\r\n\0");
   }
 
   @Test
