@@ -49,6 +49,8 @@ import dev.tasuki.cli.run.DelayedCommand;
 import dev.tasuki.cli.run.DenyCommand;
 import dev.tasuki.cli.run.DiagnoseCommand;
 import dev.tasuki.cli.run.DoneCommand;
+import dev.tasuki.cli.run.EndNowCommand;
+import dev.tasuki.cli.run.ExtendCommand;
 import dev.tasuki.cli.run.FailuresCommand;
 import dev.tasuki.cli.run.FixCommand;
 import dev.tasuki.cli.run.LocksCommand;
@@ -104,6 +106,8 @@ public enum HelpSection {
       DoneCommand.class,
       UndoCommand.class,
       CloseCommand.class,
+      ExtendCommand.class,
+      EndNowCommand.class,
       AbortCommand.class,
       PassCommand.class,
       AcceptCommand.class,

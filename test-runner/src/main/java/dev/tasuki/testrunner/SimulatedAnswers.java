@@ -16,6 +16,7 @@ import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.runs.view.parts.TimedChange;
 import dev.tasuki.testrunner.result.CaseLog;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
@@ -174,6 +175,24 @@ final class SimulatedAnswers {
       handlers.happenedSaysSomebody(act.at());
     }
     engine.command(command);
+  }
+
+  void command(RunReference run, TimedChange timed, PersonAct act) {
+    Deed.Choose choose = (Deed.Choose) act.deed();
+    engine.command(
+        new CommandRecord(
+            run.workflowId(),
+            run.firstRunId(),
+            timed.path(),
+            timed.revision(),
+            WayOn.ofWord(choose.way()).orElseThrow(),
+            false,
+            person(act),
+            choose.reason(),
+            click(),
+            Instant.EPOCH,
+            choose.fields(),
+            ""));
   }
 
   private void unfit(PersonAct act, Text what) {

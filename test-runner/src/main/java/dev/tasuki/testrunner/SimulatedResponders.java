@@ -7,6 +7,7 @@ import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
 import dev.tasuki.runs.view.parts.OpenItems;
+import dev.tasuki.runs.view.parts.TimedChange;
 import dev.tasuki.testrunner.result.CaseLog;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
@@ -85,6 +86,29 @@ final class SimulatedResponders {
             act -> answers.command(asking, held, act));
       }
     }
+    open.timed().ifPresent(timed -> see(asking, timed));
+  }
+
+  /** Nobody has to respond to a timed change. Its time then passes. */
+  private void see(RunReference asking, TimedChange timed) {
+    if (!noticed.add(asking.workflowId() + " times " + timed.revision())) {
+      return;
+    }
+    String path = runs.of(asking.workflowId(), timed.path());
+    left.stream()
+        .filter(one -> one.at().equals(path) && one.isAboutTime())
+        .findFirst()
+        .ifPresent(act -> {
+          left.remove(act);
+          engine.after(
+              act.after(),
+              () ->
+                  speak(
+                      act,
+                      Text.of("test.at-timed", path),
+                      it -> answers.command(asking, timed, it)),
+              () -> tooLate(act));
+        });
   }
 
   /**
@@ -100,7 +124,9 @@ final class SimulatedResponders {
 
   private synchronized void needed(Asked asked, Text what, Doing doing) {
     Optional<PersonAct> act =
-        left.stream().filter(one -> one.at().equals(asked.path())).findFirst();
+        left.stream()
+            .filter(one -> one.at().equals(asked.path()) && !one.isAboutTime())
+            .findFirst();
     if (act.isEmpty()) {
       ledger.failure(Text.of("test.no-responder", what));
       engine.after(Duration.ZERO, engine::stop, () -> {});

@@ -374,6 +374,9 @@ final class ManualLines {
       comment(
           Text.of("cli.manual.gate.approvers", String.join(", ", gate.approvers())).in(language));
     }
+    gate.limit()
+        .ifPresent(
+            limit -> comment(Text.of("cli.manual.gate.for", shown(limit.length())).in(language)));
     gate.expires()
         .ifPresent(
             time -> comment(Text.of("cli.manual.timeout", DurationText.write(time)).in(language)));

@@ -21,6 +21,10 @@ final class DurationsBounded implements Rule {
   @Override
   public void check(Subject subject) {
     for (PlacedStep node : subject.written()) {
+      if (node.isTimed()) {
+        check(subject, node, SECOND, "gate", "for");
+        check(subject, node, SECOND, "gate", "up-to");
+      }
       switch (node.step()) {
         case Step.Action _ -> {
           check(subject, node, SECOND, "timeout");

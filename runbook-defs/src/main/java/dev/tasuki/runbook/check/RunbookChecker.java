@@ -28,6 +28,7 @@ import dev.tasuki.runbook.check.safety.PreviewsFit;
 import dev.tasuki.runbook.check.safety.RiskOnlyRaised;
 import dev.tasuki.runbook.check.safety.UndoKnown;
 import dev.tasuki.runbook.check.safety.VerifyAfterDisruption;
+import dev.tasuki.runbook.check.safety.WayBackKnown;
 import dev.tasuki.runbook.link.Linked;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.values.problem.Problem;
@@ -59,6 +60,7 @@ public final class RunbookChecker {
           inRunbooks(new GateTargetsKnown()),
           everywhere(new PreviewsFit()),
           everywhere(new UndoKnown()),
+          inRunbooks(new WayBackKnown()),
           inRunbooks(new VerifyAfterDisruption()),
           inRunbooks(new TriggersFill()),
           inRunbooks(new PremiseSaid()),

@@ -148,7 +148,12 @@ public final class Translation {
       return cover
           .gate()
           .map(g ->
-              new Gate(template(name + ".gate", g.ask()), g.approvers(), g.expires(), g.onDenied()))
+              new Gate(
+                  template(name + ".gate", g.ask()),
+                  g.approvers(),
+                  g.expires(),
+                  g.onDenied(),
+                  g.limit()))
           .map(cover::with)
           .orElse(cover);
     }

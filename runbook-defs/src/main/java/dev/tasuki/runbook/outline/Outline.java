@@ -123,8 +123,17 @@ public final class Outline {
     return Optional.empty();
   }
 
-  /** Whether a {@code finish} may end a run before the end of its body. */
+  /**
+   * Whether a {@code finish}, or the time limit of a gate, may end a run before the end of its
+   * body.
+   */
   public boolean mayFinish() {
-    return placedSteps.stream().anyMatch(placed -> placed.step() instanceof Step.Finish);
+    return placedSteps.stream().anyMatch(placed -> placed.step() instanceof Step.Finish)
+        || isTimed();
+  }
+
+  /** Whether one of its gates has {@code for}. */
+  public boolean isTimed() {
+    return placedSteps.stream().anyMatch(PlacedStep::isTimed);
   }
 }

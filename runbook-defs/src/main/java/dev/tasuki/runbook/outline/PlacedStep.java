@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.outline;
 
+import dev.tasuki.runbook.definition.Gate;
 import dev.tasuki.runbook.definition.OnDenied;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.OnTimeout;
@@ -76,6 +77,11 @@ public final class PlacedStep {
   /** Itself if it has a gate, or the innermost around it that has one. */
   public Optional<PlacedStep> gated() {
     return step.gate().isPresent() ? Optional.of(this) : around.flatMap(PlacedStep::gated);
+  }
+
+  /** Whether it has a gate with {@code for}. */
+  public boolean isTimed() {
+    return step.gate().flatMap(Gate::limit).isPresent();
   }
 
   /** This one and all around it, innermost first. */

@@ -4,6 +4,7 @@ import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.FinishFinding;
 import dev.tasuki.runbook.definition.FormField;
+import dev.tasuki.runbook.definition.Gate;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
@@ -119,6 +120,13 @@ public final class StepReads {
 
   private void cover(Cover cover) {
     cover.gate().ifPresent(gate -> template(gate.ask()));
+    cover
+        .gate()
+        .flatMap(Gate::limit)
+        .ifPresent(limit -> {
+          template(limit.length());
+          templates(limit.upTo());
+        });
     cover.guards().forEach(guard -> tree(guard.with()));
     cover.allLocks().forEach(this::template);
     templates(cover.target());

@@ -132,6 +132,7 @@ public final class KnownText implements ShownTemplates {
         .flatMap(call.get().caller()::parametersIn);
   }
 
+  @Override
   public Locale language() {
     return language;
   }

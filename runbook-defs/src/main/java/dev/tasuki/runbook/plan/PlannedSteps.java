@@ -7,7 +7,6 @@ import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.FinishFinding;
 import dev.tasuki.runbook.definition.FormField;
-import dev.tasuki.runbook.definition.Gate;
 import dev.tasuki.runbook.definition.GuardUse;
 import dev.tasuki.runbook.definition.Phase;
 import dev.tasuki.runbook.definition.PhaseName;
@@ -275,7 +274,7 @@ public final class PlannedSteps {
             when.filter(_ -> kind != Kind.CASE).map(Expression::text),
             called.risk(),
             cover.target().map(shown::of),
-            cover.gate().map(Gate::ask).map(shown::of),
+            cover.gate().map(shown::ofGate),
             called.undo(),
             called.noUndo(),
             called.calls(),

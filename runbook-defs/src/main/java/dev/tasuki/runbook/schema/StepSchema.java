@@ -247,10 +247,19 @@ final class StepSchema {
             "A gate in full.",
             List.of("ask"),
             schema(
-                "ask", text("The text of the approval request."),
-                "approvers", list("One approval more by each of these groups.", ref("group")),
-                "expires", duration("How long it stays open; at most what policy says."),
-                "on-denied", word("What follows a no.", Keywords.ON_DENIED.keySet()))));
+                "ask",
+                text("The text of the approval request."),
+                "approvers",
+                list("One approval more by each of these groups.", ref("group")),
+                "expires",
+                duration("How long it stays open; at most what policy says."),
+                "for",
+                duration("Undo the changes under the gate after this time."),
+                "up-to",
+                duration(
+                    "With for: the longest time with all extensions; twice as long if left out."),
+                "on-denied",
+                word("What follows a no.", Keywords.ON_DENIED.keySet()))));
     definitions.put(
         "foreach",
         object(

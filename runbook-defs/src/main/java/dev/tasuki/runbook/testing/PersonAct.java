@@ -3,6 +3,7 @@ package dev.tasuki.runbook.testing;
 import dev.tasuki.values.problem.Place;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -15,6 +16,12 @@ import java.util.TreeMap;
  * @param after the delay after the request, on the run's clock
  */
 public record PersonAct(Place place, String at, String by, Duration after, Deed deed) {
+
+  /** Whether it is about a timed change, and answers no request. */
+  public boolean isAboutTime() {
+    return deed instanceof Deed.Choose choose
+        && List.of("extend", "end-now").contains(choose.way());
+  }
 
   /** The action that the user takes. */
   public sealed interface Deed {
@@ -34,7 +41,8 @@ public record PersonAct(Place place, String at, String by, Duration after, Deed 
     /**
      * Chooses the way on for a held step.
      *
-     * @param way one of {@code retry}, {@code skip}, {@code done}, {@code undo}, {@code abort}
+     * @param way one of {@code retry}, {@code skip}, {@code done}, {@code undo}, {@code abort}; for
+     *     a timed change, {@code extend} or {@code end-now}
      * @param leave only for {@code abort}: leaves things as they are instead of undoing them
      * @param fields only for {@code done} and {@code retry}: fields of the output, or changed
      *     inputs

@@ -9,6 +9,7 @@ import dev.tasuki.runbook.testing.PersonAct.Deed;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.TypedJson;
 import dev.tasuki.values.yaml.YamlNode;
@@ -26,7 +27,8 @@ import java.util.TreeMap;
 final class RespondersParser {
   private static final List<String> DEEDS =
       List.of("approve", "answer", "choose", "pause", "silent");
-  private static final List<String> WAYS = List.of("retry", "skip", "done", "undo", "abort");
+  private static final List<String> WAYS =
+      List.of("retry", "skip", "done", "undo", "abort", "extend", "end-now");
 
   private final RunbookTestContext context;
 
@@ -95,6 +97,7 @@ final class RespondersParser {
     reader.skip("fields");
     reader.skip("input");
     reader.skip("proof");
+    reader.skip("for");
   }
 
   private Optional<Deed> decision(MappingReader reader, Optional<StepPath> step) {
@@ -161,11 +164,13 @@ final class RespondersParser {
     SortedMap<String, Object> fields = values(reader.entries("fields"));
     SortedMap<String, Object> inputs = values(reader.entries("input"));
     Optional<String> proof = reader.text("proof");
+    reader.duration("for").ifPresent(time -> fields.put("by", DurationText.write(time)));
     Optional<String> way = reader.word("choose", ways);
     way.ifPresent(chosen -> {
       only(reader, chosen, "fields", "done");
       only(reader, chosen, "proof", "done");
       only(reader, chosen, "input", "retry");
+      only(reader, chosen, "for", "extend");
     });
     return way.map(chosen ->
         new Deed.Choose(

@@ -305,6 +305,29 @@ class DialogsIT {
   }
 
   @Test
+  void aTimedChangeIsExtendedAsItWasShown() throws Exception {
+    service.view = Views.timed(Views.running(Instant.now(), ""));
+    alice.command("extend 7f3");
+    alice.awaitWindow("End now");
+    alice.clickInWindow(RunButtons.way("extend"), "");
+    alice.awaitWindow("The approval allows 1h more");
+    alice.fill("by", "30m").fill("reason", "it goes on").submit();
+    alice.awaitTold("Noted");
+    assertThat(service.orders)
+        .usingRecursiveFieldByFieldElementComparatorIgnoringFields("clickId")
+        .containsExactly(
+            new CommandRequest(
+                "replace",
+                1,
+                WayOn.EXTEND,
+                false,
+                "it goes on",
+                "",
+                new TreeMap<>(Map.of("by", "30m")),
+                ""));
+  }
+
+  @Test
   void doneByHandAsksForWhatLaterStepsReadAndForProof() throws Exception {
     service.view =
         Views.replacing(

@@ -24,9 +24,11 @@ import dev.tasuki.runs.view.parts.RunChange;
 import dev.tasuki.runs.view.parts.RunProgress;
 import dev.tasuki.runs.view.parts.RunResults;
 import dev.tasuki.runs.view.parts.StartDetails;
+import dev.tasuki.runs.view.parts.TimedChange;
 import dev.tasuki.testing.SampleRequest;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -68,6 +70,17 @@ public final class Views {
                     Optional.empty(),
                     Optional.empty()))
             .toList());
+    return Json.convert(json, RunView.class);
+  }
+
+  /** The same run while a change of two hours is in effect. */
+  static RunView timed(RunView view) {
+    SortedMap<String, Object> json = Json.tree(view);
+    Instant until = view.start().at().plus(Duration.ofHours(2));
+    json.put(
+        "timed",
+        new TimedChange(
+            "replace", 1, "Add pods", until, until.plus(Duration.ofHours(1)), Duration.ofHours(2)));
     return Json.convert(json, RunView.class);
   }
 

@@ -118,7 +118,7 @@ public final class PlannedGates {
     String where = written.orElse(place.name());
     if (target.isEmpty()) {
       return nobody(
-          placed, shown.at(placed).of(gate.ask()), risk, where, Text.of("plan.target-unknown"));
+          placed, shown.at(placed).ofGate(gate), risk, where, Text.of("plan.target-unknown"));
     }
     try {
       GatePolicy policy =
@@ -132,7 +132,7 @@ public final class PlannedGates {
                   severity));
       return new PlannedGate(
           placed.step().name(),
-          shown.at(placed).of(gate.ask()),
+          shown.at(placed).ofGate(gate),
           risk.word(),
           where,
           policy.approvals(),
@@ -144,7 +144,7 @@ public final class PlannedGates {
           AnswerUse.forms(Outline.of(runbook.definition())),
           Optional.empty());
     } catch (RunbookException e) {
-      return nobody(placed, shown.at(placed).of(gate.ask()), risk, where, e.text());
+      return nobody(placed, shown.at(placed).ofGate(gate), risk, where, e.text());
     }
   }
 

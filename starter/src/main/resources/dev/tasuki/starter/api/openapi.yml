@@ -1408,6 +1408,15 @@ components:
                   truncated: { type: boolean }
                   whole: { type: string }
                   file: { type: string }
+        timed:
+          type: object
+          properties:
+            path: { type: string }
+            revision: { type: integer }
+            what: { type: string }
+            until: { type: string, format: date-time }
+            latest: { type: string, format: date-time }
+            length: { type: string, format: duration }
     RunChange:
       type: object
       required: [path, action, what, certain, undo, approvedBy, at]
@@ -1495,6 +1504,13 @@ components:
               target: { type: string }
               host: { type: string }
               value: { type: string }
+        time:
+          type: object
+          properties:
+            length: { type: string, format: duration }
+            longest: { type: string, format: duration }
+            wayBack: { type: array, items: { type: string } }
+            wayBackTexts: { type: array, items: { $ref: "#/components/schemas/Text" } }
     HeldStep:
       type: object
       required: [path, revision, why, code, unknown, ways, since, action, input, changeable, needed, proof]
@@ -1854,11 +1870,11 @@ components:
       properties:
         step: { type: string, description: "Empty only to abort the whole run." }
         revision: { type: integer, description: "How often the step was held; 0 for the whole run." }
-        wayOn: { type: string, enum: [retry, skip, done, undo, abort, pass, accept, close, skip-item, retry-failed], description: "undo rolls back the changes and ends the run as failed; abort ends it as aborted; close ends a held run without undoing anything, unless the outcome of a step is unknown." }
+        wayOn: { type: string, enum: [retry, skip, done, undo, abort, pass, accept, close, skip-item, retry-failed, extend, end-now], description: "undo rolls back the changes and ends the run as failed; abort ends it as aborted; close ends a held run without undoing anything, unless the outcome of a step is unknown. extend and end-now take the path and the revision of the run's timed change." }
         undo: { type: boolean, default: false, description: "Only for abort; rolls back the changes first, where possible." }
         reason: { type: string, maxLength: 1000 }
         clickId: { $ref: "#/components/schemas/ClickId" }
-        fields: { type: object, additionalProperties: true, description: "For retry: inputs that change, name to value. For done: fields of the answer that later steps read. Text as it is typed is read as the type." }
+        fields: { type: object, additionalProperties: true, description: "For retry: inputs that change, name to value. For done: fields of the answer that later steps read. For extend: by, a duration such as 30m. Text as it is typed is read as the type." }
         proof: { type: string, maxLength: 300, description: "For done: evidence, such as a ticket or a URL. Required unless the outcome of the step was unknown." }
     TemporaryMeasure:
       type: object

@@ -3,6 +3,7 @@ package dev.tasuki.starter.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.values.message.Text;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +20,7 @@ class BuiltKeysTest {
     "asked.excluded., runs.view.parts.ExcludedApprover$Why, ''",
     "asked.way., runs.signed.WayOn, ''",
     "chat.closed.by., runs.signed.Verdict, ''",
-    "chat.wait.by., runs.signed.WayOn, ''",
+    "chat.wait.by., runs.signed.WayOn, EXTEND END_NOW",
     "checkup.shared.fix., workflows.namespace.sharing.SharedSetting$Kind, ''",
     "cli.breakers., runs.breaker.Breaker$Kind, ''",
     "cli.check.kind., runbook.parse.FileKind, ''",
@@ -39,7 +40,7 @@ class BuiltKeysTest {
     "problem., values.problem.Severity, ''",
     "schedules.plan., starter.schedule.TemporalSchedules$Operation, ''",
     "view.answered., runs.signed.Verdict, ''",
-    "view.answered., runs.signed.WayOn, ''",
+    "view.answered., runs.signed.WayOn, EXTEND END_NOW",
     "view.mode., runs.start.Mode, EXECUTE",
     "view.risk., catalogue.Risk, ''",
     "view.run., runs.view.RunState, ''",
@@ -55,7 +56,7 @@ class BuiltKeysTest {
     assertThat(
             Stream.of(Class.forName("dev.tasuki." + type).getEnumConstants())
                 .map(constant -> ((Enum<?>) constant).name())
-                .filter(name -> !name.equals(neverShown))
+                .filter(name -> !List.of(neverShown.split(" ")).contains(name))
                 .map(name -> prefix + name.toLowerCase(Locale.ROOT)))
         .isNotEmpty()
         .allMatch(key -> Text.exists(key) || Text.exists(key.replace('_', '-')));

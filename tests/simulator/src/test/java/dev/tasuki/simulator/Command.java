@@ -23,6 +23,8 @@ enum Command implements Deviation {
   ACCEPT,
   SKIP_ITEM,
   RETRY_FAILED,
+  EXTEND,
+  END_NOW,
   ABORT_AND_UNDO,
   ABORT_AND_LEAVE,
   CANCEL_IN_TEMPORAL,

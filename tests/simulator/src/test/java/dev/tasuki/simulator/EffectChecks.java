@@ -49,6 +49,8 @@ final class EffectChecks implements Scene.Observer {
           "a change began beside an unknown outcome",
           List.of(request, delivery.doubts));
       new ApprovalChecks(scene).sent(request, delivery.call());
+      scene.timed.sent(
+          request, Objects.requireNonNull(temporal.runs.get(request.step().run())).interpreter());
       Invariant.APPROVED.require(
           !scene.failover.isChangeUnasked(delivery.call()),
           "a run went on after a failover without asking",

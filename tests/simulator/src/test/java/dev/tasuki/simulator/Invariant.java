@@ -14,6 +14,8 @@ enum Invariant {
   LIST_IS_TRUE,
   /** Locks, {@code at-most}, pauses and freezes hold. */
   LIMITS_HOLD,
+  /** A timed change stays for its approved time, blocks no lock meanwhile, and is then undone. */
+  TIME_IS_KEPT,
   /** Once the faults stop, the run ends or asks somebody in time. It can always be aborted. */
   ENDS_OR_ASKS;
 

@@ -70,6 +70,9 @@ record Play(
     for (int tasks = 0; scene.clock.runNext(); tasks++) {
       temporal.database.commit();
       checks.throwIfViolated();
+      temporal.runs.values().stream()
+          .filter(SimulatedExecution::isOpen)
+          .forEach(scene.timed::checkLocks);
       Invariant.ENDS_OR_ASKS.require(
           tasks < MOST_TASKS && scene.now().isBefore(due),
           "a run neither goes on nor asks",

@@ -72,7 +72,7 @@ final class RandomRunbooks {
       }
       Plan plan = new Plan(writer.files);
       if (plan.errors.isEmpty()) {
-        return plan;
+        return seed % 4 == 1 ? writer.withTimeLimit().orElse(plan) : plan;
       }
 
       if (tries == 100) {
@@ -113,6 +113,27 @@ final class RandomRunbooks {
       steps(runbook.putArray("finally"), top.cleaning(Optional.empty()));
     }
     budget = left;
+  }
+
+  /**
+   * Gives the first gate at the top of the first runbook a time limit, if the checker accepts that.
+   * Only the steps that change nothing stay after it.
+   */
+  private Optional<Plan> withTimeLimit() {
+    ObjectNode timed = files.deepCopy();
+    ArrayNode steps = (ArrayNode) timed.get("first").get("steps");
+    for (int at = 0; at < steps.size(); at++) {
+      if (steps.get(at).get("gate") instanceof ObjectNode gate) {
+        gate.put("for", any("6s", "40s", "5m"));
+        for (int later = steps.size() - 1; later > at; later--) {
+          if (!steps.get(later).get("id").asText().matches("(poll|wait|form|end)\\d+")) {
+            steps.remove(later);
+          }
+        }
+        return Optional.of(new Plan(timed)).filter(plan -> plan.errors.isEmpty());
+      }
+    }
+    return Optional.empty();
   }
 
   /** Lets runbooks diagnose in their first step, in their premise, and in the guards of changes. */

@@ -133,7 +133,8 @@ record ReportChecks(Scene scene, RunView view) {
   private void checkPreview(RollbackPreview preview) {
     for (RunChange change : preview.takenBack()) {
       require(
-          listed(change.path()).allMatch(it -> it.undo() == UndoState.UNDONE),
+          scene.statements.kept.contains(id(change))
+              || listed(change.path()).allMatch(it -> it.undo() == UndoState.UNDONE),
           "a rollback has left what it promised to take back",
           change);
     }

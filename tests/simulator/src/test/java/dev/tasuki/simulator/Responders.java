@@ -69,6 +69,7 @@ final class Responders {
         OpenItems::forms,
         it -> List.of(it.path(), "form", it.revision(), it.asked()),
         this::fillIn);
+    scene.timed.notice(asked);
   }
 
   private <T> void notice(
@@ -300,7 +301,7 @@ final class Responders {
     return false;
   }
 
-  private boolean send(CommandRecord order) {
+  boolean send(CommandRecord order) {
     // The simulated workflow verifies no signature, and workers get only these two kinds.
     boolean verified =
         scene.engine instanceof RealTemporal

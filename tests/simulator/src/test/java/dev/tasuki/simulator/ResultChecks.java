@@ -61,7 +61,14 @@ record ResultChecks(Scene scene, Exemptions exemptions, RunView view) {
     Invariant.LIST_IS_TRUE.require(listed.isPresent(), "a change is missing from the list", effect);
     PlacedStep written = scene.plan.written(effect.step());
     Optional<Undo> undo = ((Step.Action) written.step()).undo();
+    if (scene.statements.kept.contains(effect.step())) {
+      return;
+    }
     if (listed.orElseThrow().undo() != UndoState.UNDONE) {
+      Invariant.TIME_IS_KEPT.require(
+          wasLeft() || written.outwards().stream().noneMatch(PlacedStep::isTimed),
+          "a timed change has stayed",
+          effect);
       Invariant.UNDO_REACHES.require(
           view.state().good()
               || wasLeft()

@@ -49,6 +49,7 @@ final class Scene {
   final SimulatedWorker worker = new SimulatedWorker(this);
   final Responders responders = new Responders(this);
   final Statements statements = new Statements(this);
+  final TimedChecks timed = new TimedChecks(this);
   final SimulatedFailover failover;
   final SimulatedSwitches switches;
 

@@ -24,6 +24,7 @@ final class Statements {
       Stream.of(
               RunbookError.FROZEN,
               RunbookError.PLACE_CHANGED,
+              RunbookError.CHANGED_MEANWHILE,
               RunbookError.LOCK_BUSY,
               RunbookError.QUESTION_CLOSED,
               RunbookError.EVIDENCE_LOST)
@@ -47,6 +48,9 @@ final class Statements {
 
   /** The changes about whose undo the run has asked, because it lacked a place or a value. */
   final Set<StepId> askedForValues = new HashSet<>();
+
+  /** The timed changes that a responder has told the run not to undo. */
+  final Set<StepId> kept = new HashSet<>();
 
   /** The runs in which a responder has skipped a step. */
   final Set<String> skipped = new HashSet<>();
@@ -109,6 +113,9 @@ final class Statements {
         }
       }
       case SKIP -> {
+        if (held.code().equals(RunbookError.CHANGED_MEANWHILE.id())) {
+          step.undoes().ifPresent(kept::add);
+        }
         if (!held.unknown()) {
           skipped.add(step.run());
         }

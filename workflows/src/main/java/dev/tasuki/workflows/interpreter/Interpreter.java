@@ -109,7 +109,7 @@ public final class Interpreter {
     this.attempts = new Attempts(run, gates, guards, locks, forms);
     this.walker = new Walker(run, gates, guards, locks, forms, attempts);
     this.heldSteps = new HeldSteps(run, gates, attempts, walker.unwinder());
-    this.views = new RunViews(run, gates, forms, heldSteps);
+    this.views = new RunViews(run, gates, forms, heldSteps, walker.unwinder().timed());
     this.pause = new RunPause(run, attempts::lifted);
     this.cancellation = new Cancellation(run, heldSteps.cancellation());
     this.end = new RunEnd(run, gates, guards, locks, attempts, walker, walker.unwinder());
@@ -400,6 +400,7 @@ public final class Interpreter {
     if (run.memory.started().isEmpty()) {
       return;
     }
+    walker.unwinder().timed().advance();
     do {
       run.again = false;
       if (!run.memory.isEnding() && !run.paused() && guards.advancePremise(walker)) {

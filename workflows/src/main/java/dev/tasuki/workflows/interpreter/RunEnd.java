@@ -79,6 +79,14 @@ final class RunEnd {
     }
     RunMemory.Ending ending = run.memory.ending().orElseThrow();
     boolean over = ending.leave() ? unwinder.cancel() : unwinder.advance(ending.undo());
+    boolean waits = over && unwinder.timed().areAwaited();
+    run.memory.timed().ifPresent(it -> it.waitOnly(waits));
+    if (waits) {
+      if (!run.memory.pending.works()) {
+        locks.freeAll();
+      }
+      return;
+    }
     if (over) {
       attempts.releaseAbandoned();
       attempts.startDueCleanUps();
@@ -114,6 +122,7 @@ final class RunEnd {
       step.inside.lateTimer().ifPresent(run::dropTimer);
       step.dropHold();
     }
+    unwinder.timed().dropTimer();
     locks.freeAll();
     run.orders.add(result(ending, false));
     run.memory.report.completeRemark(remark -> completed(remark, ending));

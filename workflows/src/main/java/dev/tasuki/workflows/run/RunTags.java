@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.run;
 
 import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.terminal.TerminalText;
@@ -74,7 +75,7 @@ public record RunTags(boolean searchable, boolean again, List<String> fixed) {
           add(tags, "incident", occasion.incident());
           add(tags, "drill", occasion.drill() ? "yes" : "");
         });
-    if (runbook.temporary().isEmpty()) {
+    if (runbook.temporary().isEmpty() && !Outline.of(runbook).isTimed()) {
       tags.add(NOT_TEMPORARY);
     }
     return new RunTags(searchable, false, tags);

@@ -27,6 +27,7 @@ import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.views.RunExcerpt;
 import dev.tasuki.workflows.lock.LockWorkflow;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
+import dev.tasuki.workflows.run.memo.TimedMemo;
 import dev.tasuki.workflows.run.memo.WaitingMemo;
 import io.temporal.common.converter.EncodedValues;
 import io.temporal.failure.ApplicationFailure;
@@ -69,6 +70,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
 
   private final LiveLines lines = new LiveLines();
   private final WaitingMemo waiting = new WaitingMemo();
+  private final TimedMemo timed = new TimedMemo();
   private final Continuations succession;
   private final Signatures signatures;
   private final RunWatcher watcher;
@@ -321,7 +323,9 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     // A run that has continued as new may have inherited a line, which it has to keep true.
     boolean listed =
         fine.input().runbook().definition().temporary().isPresent()
+            || fine.interpreter().memory().timed().isPresent()
             || fine.input().carried().isPresent();
+    timed.changed(excerpt.view(), fine.input().runbook().definition().owner());
     waiting.changed(excerpt.view(), fine.interpreter().memory(), listed);
     RunExcerpt page = excerpt.of(lines.over(excerpt.view()));
     if (!shown.equals(Optional.of(page))) {

@@ -84,6 +84,7 @@ final class SubjectsTest {
             "forms.Forms",
             "attempts.Attempts",
             "undo.Unwinder",
+            "undo.TimedChanges",
             "holds.HeldSteps",
             "holds.CancellationQuestion",
             "walking.Walker",

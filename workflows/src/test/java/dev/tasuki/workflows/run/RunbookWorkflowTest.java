@@ -13,7 +13,13 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.protocol.activity.LiveLine;
+import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.FinishOutcome;
+import dev.tasuki.runbook.definition.Gate;
+import dev.tasuki.runbook.definition.OnDenied;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.definition.TimeLimit;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.signed.Answer;
@@ -29,6 +35,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.GivenAnswer;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.runs.view.parts.TimedChange;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.Copy;
@@ -86,6 +93,41 @@ final class RunbookWorkflowTest extends OnTestServer {
 
   private static Answer decide(WorkflowStub run, DecisionRecord decision, String updateId) {
     return send(run, KEYS.signer().sign(decision), updateId);
+  }
+
+  @Test
+  void aTimedChangeIsListedExtendedAndUndoneInTime() throws Exception {
+    Gate gate =
+        new Gate(
+            new Template("Cordon it?"),
+            List.of(),
+            Optional.empty(),
+            OnDenied.UNDO,
+            Optional.of(new TimeLimit(new Template("2h"), Optional.empty())));
+    Step cordon = action("cordon", "cordon");
+    WorkflowStub run =
+        start(SampleRunbooks.of(cordon.copy(cordon.head(), Cover.of(Optional.of(gate)))), true);
+    approve(run);
+    TimedChange timed =
+        await(run, it -> it.open().timed().isPresent() && it.state() == RunState.WAITING)
+            .open()
+            .timed()
+            .orElseThrow();
+    assertThat(run.describe().getMemo(RunMemo.TEMPORARY, String.class)).isEqualTo("Cordon it?");
+
+    assertThat(command(run, WayOn.EXTEND, timed.path(), timed.revision(), false).counted())
+        .isTrue();
+    assertThat(
+            refusal(
+                catchThrowable(
+                    () -> command(run, WayOn.END_NOW, timed.path(), timed.revision(), false))))
+        .contains("meanwhile");
+
+    assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
+    assertThat(handlers.acted).containsExactly("cordon", "cordon/undo");
+    assertThat(run.query(RunOperations.VIEW, RunView.class).progress().ended().orElseThrow())
+        .isAfterOrEqualTo(timed.until().plus(Duration.ofHours(2)));
+    replays();
   }
 
   private Answer approve(WorkflowStub run) {

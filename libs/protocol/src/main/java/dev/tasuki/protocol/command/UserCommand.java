@@ -26,6 +26,8 @@ public enum UserCommand {
   SKIP_ITEM("skip-item", Reason.REQUIRED),
   RETRY_FAILED("retry-failed"),
   RERUN_FAILED("rerun-failed"),
+  EXTEND("extend", Reason.REQUIRED),
+  END_NOW("end-now", Reason.REQUIRED),
   ABORT("abort", Reason.REQUIRED),
   PAUSE("pause", Reason.REQUIRED),
   RESUME("resume"),
@@ -74,6 +76,8 @@ public enum UserCommand {
       case CLOSE -> CLOSE;
       case SKIP_ITEM -> SKIP_ITEM;
       case RETRY_FAILED -> RETRY_FAILED;
+      case EXTEND -> EXTEND;
+      case END_NOW -> END_NOW;
       case ABORT -> ABORT;
     };
   }

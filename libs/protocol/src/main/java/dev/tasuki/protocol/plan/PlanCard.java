@@ -11,7 +11,6 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -21,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * What the terminal, Slack, the console and agents show of a plan, in one language. They only lay
@@ -42,8 +40,6 @@ public record PlanCard(
     Part<Approvers> approvers,
     Part<String> settings,
     Part<String> open) {
-  private static final Pattern STORED_DURATION =
-      Pattern.compile("PT(?=\\d)(\\d{1,9}H)?(\\d{1,9}M)?(\\d{1,9}S)?");
 
   /** A heading, which is shown only if there is something below it. */
   public record Part<T>(String heading, List<T> items) {}
@@ -100,9 +96,7 @@ public record PlanCard(
 
   private static String written(Object value) {
     return switch (value) {
-      case String text when STORED_DURATION.matcher(text).matches() ->
-          DurationText.write(Duration.parse(text));
-      case String text when !text.isEmpty() -> text;
+      case String text when !text.isEmpty() -> DurationText.asWritten(text);
       case Double number -> BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
       default -> Json.write(value);
     };

@@ -57,7 +57,8 @@ public final class PlannedChanges {
         action.action(),
         PlannedSteps.risk(action, facts).word(),
         ConnectionTests.gated(placed)
-            .flatMap(gated -> ConnectionTests.gateOf(gated).map(gate -> shown(gated, gate.ask()))),
+            .flatMap(
+                gated -> ConnectionTests.gateOf(gated).map(gate -> known.at(gated).ofGate(gate))),
         undo,
         conditions.open(),
         undoTitles(placed, action, facts),

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a person may order for a held step. */
+/** What a person may order for a held step or a timed change. */
 public enum WayOn {
   /** Again; with {@link CommandRecord#fields} with other inputs. */
   RETRY,
@@ -31,7 +31,11 @@ public enum WayOn {
   /**
    * Retries the step, and each step of its loop that has certainly failed and was held no later.
    */
-  RETRY_FAILED;
+  RETRY_FAILED,
+  /** Lets a timed change stay longer, within the bound that was approved. */
+  EXTEND,
+  /** Undoes a timed change before its time is up. */
+  END_NOW;
 
   @JsonValue
   public String word() {
@@ -46,6 +50,8 @@ public enum WayOn {
       case CLOSE -> "close";
       case SKIP_ITEM -> "skip-item";
       case RETRY_FAILED -> "retry-failed";
+      case EXTEND -> "extend";
+      case END_NOW -> "end-now";
     };
   }
 
@@ -56,6 +62,11 @@ public enum WayOn {
   /** Whether the run takes it from approvers, and not from responders. */
   public boolean isForApprovers() {
     return this == PASS || this == ACCEPT;
+  }
+
+  /** Whether it is about a timed change, and not about a held step. */
+  public boolean isAboutTime() {
+    return this == EXTEND || this == END_NOW;
   }
 
   /** Whether it is a retry, which needs no reason. */

@@ -48,6 +48,9 @@ final class NextCommand {
       if (held.unknown()) {
         commands.add(
             Text.of("view.next.look", StepHeading.named(view, held.path(), language)).in(language));
+      } else if (held.code().equals(RunbookError.CHANGED_MEANWHILE.id())) {
+        // Only the responder knows which values are right.
+        Stream.of("skip", "retry").forEach(way -> commands.add(way(view, held, way).getFirst()));
       } else if (Stopped.frozen(held) && Stopped.way(held).isEmpty()) {
         commands.add(
             Text.of(
@@ -59,6 +62,10 @@ final class NextCommand {
         Stopped.way(held).ifPresent(way -> commands.add(way(view, held, way).getFirst()));
       }
     }
+    view.open().timed().stream()
+        .flatMap(timed -> timed.ways().stream())
+        .forEach(
+            way -> commands.add(COMMAND + way.word() + " " + shortId(view) + " --reason TEXT"));
     if (commands.isEmpty()) {
       commands.add(
           Text.of(

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -138,7 +139,7 @@ class RunTextTest {
   @ParameterizedTest
   @CsvSource({"en, true", "en, false", "ja, true", "ja, false"})
   void everyWayOnHasAMeaningWhateverIsKnown(Locale language, boolean unknown) {
-    List<WayOn> ways = List.of(WayOn.values());
+    List<WayOn> ways = Stream.of(WayOn.values()).filter(it -> !it.isAboutTime()).toList();
     HeldStep held =
         new HeldStep(
             "drain",

@@ -15,6 +15,7 @@ import dev.tasuki.runs.view.asked.PreviewCards;
 import dev.tasuki.runs.view.loop.ItemState;
 import dev.tasuki.runs.view.loop.LoopCard;
 import dev.tasuki.runs.view.parts.RunProposal;
+import dev.tasuki.runs.view.parts.TimedChange;
 import dev.tasuki.runs.view.run.ChangeLine;
 import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.runs.view.run.RunCard.Source;
@@ -28,6 +29,7 @@ import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.blockkit.StartOffer;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.DurationText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -99,7 +101,10 @@ public final class RunMessage {
     blocks.addAll(Lines.sections(summary(view, MOST_LINES, FindingLines::whole)));
     Lines.section(
             view.start().parameters().entrySet().stream()
-                .map(given -> SlackText.code(given.getKey() + "=" + given.getValue(), LONGEST_LINE))
+                .map(given ->
+                    SlackText.code(
+                        given.getKey() + "=" + DurationText.asWritten(given.getValue().toString()),
+                        LONGEST_LINE))
                 .toList(),
             language)
         .ifPresent(blocks::add);
@@ -161,7 +166,7 @@ public final class RunMessage {
       return lines;
     }
     List<String> waits =
-        card.waits().stream().map(it -> SlackText.line(it, LONGEST_REASON)).toList();
+        card.waits().stream().map(it -> SlackText.said(it, LONGEST_REASON)).toList();
     boolean works = view.state() == RunState.RUNNING && view.open().approvals().isEmpty();
     if (waits.isEmpty() || view.state() == RunState.PAUSED || works) {
       lines.add(
@@ -221,6 +226,7 @@ public final class RunMessage {
     List<Block.Button> buttons = new ArrayList<>();
 
     buttons.add(button(view, details, RunButtons.DETAILS));
+    view.open().timed().ifPresent(timed -> buttons.addAll(buttons(view, timed)));
     if (!view.state().ended()) {
       buttons.add(
           view.state() == RunState.PAUSED
@@ -242,6 +248,16 @@ public final class RunMessage {
     }
     blocks.add(new Block.Actions("run:" + view.state().word(), buttons));
     return blocks;
+  }
+
+  private List<Block.Button> buttons(RunView view, TimedChange timed) {
+    return timed.ways().stream()
+        .map(way ->
+            Block.Button.of(
+                Text.of("asked.button.way." + way.word()).in(language),
+                RunButtons.way(way.word()),
+                StepReference.text(view, timed.path(), timed.revision())))
+        .toList();
   }
 
   /** What a run proposes while it goes on is no fix yet, and opens the form. */

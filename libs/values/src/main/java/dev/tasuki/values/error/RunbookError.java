@@ -149,6 +149,8 @@ public enum RunbookError {
   SWITCH_REFUSED(
       "TSK341", REFUSED, "It is already paused, resumed or closed, or the command is too old."),
   UNDO_ASKED("TSK342", REFUSED, "This undo can itself do harm, so a responder has to request it."),
+  CHANGED_MEANWHILE(
+      "TSK361", REFUSED, "Somebody has changed the values that a timed change is to restore."),
   UNDO_VALUES_UNKNOWN(
       "TSK344",
       REFUSED,

@@ -107,6 +107,7 @@ final class Bundles {
           "targets",
           "temporal",
           "tests",
+          "timed",
           "updaters",
           "values",
           "workflows",

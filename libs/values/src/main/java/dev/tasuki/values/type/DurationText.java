@@ -15,6 +15,9 @@ public final class DurationText {
   private static final Pattern WRITTEN =
       Pattern.compile("(?:(\\d{1,6})d)?(?:(\\d{1,7})h)?(?:(\\d{1,8})m)?(?:(\\d{1,9})s)?");
 
+  private static final Pattern STORED =
+      Pattern.compile("PT(?=\\d)(\\d{1,9}H)?(\\d{1,9}M)?(\\d{1,9}S)?");
+
   private DurationText() {}
 
   /** Empty if the text is no duration; ISO-8601 such as {@code PT1H30M} is one too. */
@@ -53,6 +56,11 @@ public final class DurationText {
     append(text, duration.toMinutesPart(), "m");
     append(text, duration.toSecondsPart(), "s");
     return text.isEmpty() ? "0s" : text.toString();
+  }
+
+  /** A parameter as it is shown: a duration that is stored as {@code PT4M} becomes {@code 4m}. */
+  public static String asWritten(String stored) {
+    return STORED.matcher(stored).matches() ? write(Duration.parse(stored)) : stored;
   }
 
   private static void append(StringBuilder text, long number, String unit) {

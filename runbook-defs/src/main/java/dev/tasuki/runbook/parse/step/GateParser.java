@@ -3,6 +3,7 @@ package dev.tasuki.runbook.parse.step;
 import dev.tasuki.runbook.definition.Gate;
 import dev.tasuki.runbook.definition.OnDenied;
 import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.definition.TimeLimit;
 import dev.tasuki.runbook.parse.FileContext;
 import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.runbook.parse.ValueParser;
@@ -39,8 +40,15 @@ final class GateParser {
             new Template(ask),
             approvers,
             reader.duration("expires"),
-            reader.word("on-denied", Keywords.ON_DENIED).orElse(OnDenied.UNDO));
+            reader.word("on-denied", Keywords.ON_DENIED).orElse(OnDenied.UNDO),
+            limit(reader));
     reader.done();
     return gate;
+  }
+
+  private static Optional<TimeLimit> limit(MappingReader reader) {
+    Optional<Template> upTo = reader.text("up-to").map(Template::new);
+    return (upTo.isPresent() ? reader.requireText("for") : reader.text("for"))
+        .map(length -> new TimeLimit(new Template(length), upTo));
   }
 }

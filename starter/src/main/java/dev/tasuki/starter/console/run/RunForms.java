@@ -17,12 +17,14 @@ import dev.tasuki.runs.view.asked.PreviewCards;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.runs.view.parts.OpenForm;
+import dev.tasuki.runs.view.parts.TimedChange;
 import dev.tasuki.runs.view.run.RollbackPreview;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.form.ActionForm;
 import dev.tasuki.starter.console.form.Input;
 import dev.tasuki.starter.console.form.ParameterInputs;
 import dev.tasuki.starter.text.ParameterText;
+import dev.tasuki.values.type.DurationText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,6 +142,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
                   .asking(reason(UserCommand.PAUSE)));
     }
     if (mayCommand()) {
+      run.open().timed().ifPresent(timed -> forms.addAll(0, of(timed)));
       run.waitingItem(visit.query().get("item")).map(this::skip).ifPresent(forms::addFirst);
       forms.add(
           about(
@@ -153,6 +156,20 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
               0));
     }
     return forms;
+  }
+
+  private List<ActionForm> of(TimedChange timed) {
+    Input by =
+        Input.line(FIELD + TimedChange.BY, text("asked.extend.by"))
+            .holding(DurationText.write(timed.usualExtension()));
+    return timed.ways().stream()
+        .map(way ->
+            ActionForm.of(UserCommand.of(way), text("asked.button.way." + way.word()))
+                .saying(visit.words().said(timed.meaning(way)))
+                .asking(way == WayOn.EXTEND ? List.of(by) : List.of())
+                .asking(reason(UserCommand.of(way))))
+        .map(form -> about(form, timed.path(), timed.revision()))
+        .toList();
   }
 
   private ActionForm skip(StepView item) {
@@ -178,7 +195,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
                   .asking(
                       held.proof() ? List.of(Input.line("proof", text("web.proof"))) : List.of());
           case ABORT -> abort(form);
-          case SKIP, UNDO, PASS, ACCEPT, CLOSE, SKIP_ITEM, RETRY_FAILED -> form;
+          case SKIP, UNDO, PASS, ACCEPT, CLOSE, SKIP_ITEM, RETRY_FAILED, EXTEND, END_NOW -> form;
         };
     return filled.asking(reason(UserCommand.of(way)));
   }

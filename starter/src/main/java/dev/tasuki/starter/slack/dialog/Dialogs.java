@@ -73,6 +73,7 @@ public final class Dialogs {
     RunDialog run = new RunDialog(service, configuration, clock, home);
     DecisionDialog decision = new DecisionDialog(service);
     HeldDialog held = new HeldDialog(service);
+    TimedDialog timed = new TimedDialog(service);
     AnswerDialog answer = new AnswerDialog(service);
     PauseDialog pause = new PauseDialog(service);
 
@@ -103,8 +104,8 @@ public final class Dialogs {
       word(way == WayOn.ABORT ? held::typedStop : run::show, UserCommand.of(way).words());
       dialog(
           RunButtons.way(way.word()),
-          visit -> held.ask(visit, way),
-          visit -> held.ordered(visit, way));
+          visit -> way.isAboutTime() ? timed.ask(visit, way) : held.ask(visit, way),
+          visit -> way.isAboutTime() ? timed.ordered(visit, way) : held.ordered(visit, way));
     }
     word(held::typedStop, "stop");
     word(run::typedRerun, "rerun-failed");

@@ -173,7 +173,8 @@ record HeldDialog(RunService service) {
     return switch (way) {
       case RETRY -> held.changeable();
       case DONE -> held.needed();
-      case SKIP, UNDO, ABORT, PASS, ACCEPT, CLOSE, SKIP_ITEM, RETRY_FAILED -> List.of();
+      case SKIP, UNDO, ABORT, PASS, ACCEPT, CLOSE, SKIP_ITEM, RETRY_FAILED, EXTEND, END_NOW ->
+          List.of();
     };
   }
 

@@ -53,6 +53,7 @@ public final class SlackHelp {
               usage("retry", "retry RUN"),
               usage("skip", "skip RUN"),
               usage("retry-failed", "retry-failed RUN"),
+              usage("extend", "extend RUN", "end-now RUN"),
               usage("skip-item", "skip-item RUN"),
               usage("rerun-failed", "rerun-failed RUN"),
               usage("done", "done RUN"),

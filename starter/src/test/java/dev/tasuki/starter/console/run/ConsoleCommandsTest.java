@@ -29,6 +29,7 @@ import dev.tasuki.runs.view.parts.OpenItems;
 import dev.tasuki.runs.view.parts.RunProgress;
 import dev.tasuki.runs.view.parts.RunResults;
 import dev.tasuki.runs.view.parts.StartDetails;
+import dev.tasuki.runs.view.parts.TimedChange;
 import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.form.ActionForm;
@@ -45,6 +46,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -56,7 +58,7 @@ final class ConsoleCommandsTest {
   @CsvSource({"en", "ja"})
   void theRunPageHasAFormForEachCommandThatItTakes(Locale language) {
     RunForms forms = runForms(language, RunState.HELD);
-    List<WayOn> ways = List.of(WayOn.values());
+    List<WayOn> ways = Stream.of(WayOn.values()).filter(it -> !it.isAboutTime()).toList();
     BrokenGate broken =
         new BrokenGate("run", "first", "drain", "gate", "Drain?", "aiko", "Down", "@sre", NOW);
 
@@ -220,7 +222,14 @@ final class ConsoleCommandsTest {
                 false,
                 Optional.empty()),
             new RunProgress(state, Optional.empty(), Text.EMPTY, Text.EMPTY, List.of(), List.of()),
-            OpenItems.NONE,
+            new OpenItems(
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.of(
+                    new TimedChange(
+                        "scale", 1, "Add pods", NOW, NOW.plusSeconds(60), Duration.ofMinutes(1)))),
             List.of(),
             List.of(),
             List.of(),

@@ -222,7 +222,9 @@ final class CleanUpCalls {
   }
 
   private boolean undoFollows() {
-    return !run.memory.isUnwinding() && run.memory.endsWithRollback();
+    return !run.memory.isUnwinding()
+        && (run.memory.endsWithRollback()
+            || (run.memory.isEnding() && run.memory.restoresInTheEnd()));
   }
 
   private static boolean isAskedAbout(StepMemory step) {

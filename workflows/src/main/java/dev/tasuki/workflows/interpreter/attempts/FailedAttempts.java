@@ -10,6 +10,7 @@ import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.ValuesLeft;
 import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.state.Hold;
@@ -154,6 +155,9 @@ final class FailedAttempts {
           RunbookError.PLACE_CHANGED,
           Text.of("bound.cleanup-held", Rebinding.inWords(rebound)),
           false);
+      return;
+    }
+    if (new ValuesLeft(run).holdIfChanged(node, failure, blind || !doubt)) {
       return;
     }
     if (failure.code() == RunbookError.APPROVAL_STALE

@@ -28,6 +28,7 @@ import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
+import dev.tasuki.workflows.interpreter.state.TimedMemory;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -333,9 +334,11 @@ public final class Run extends Outbox {
     memory.endAs(
         memory
             .ending()
+            .filter(_ -> memory.timed().filter(TimedMemory::onlyWaits).isEmpty())
             .map(e ->
                 new RunMemory.Ending(e.outcome(), e.messageText().followedBy(message), undo, true))
             .orElseGet(() -> new RunMemory.Ending(outcome, message, undo, true)));
+    memory.timed().ifPresent(it -> it.waitOnly(false));
     deferFinallyToUnwinder();
   }
 

@@ -63,7 +63,7 @@ public final class StepEnds {
             && run.step(node).tries.unknown()
             && node.step instanceof Step.Action action
             && LongOperations.include(action.action())
-            && !run.memory.endsWithoutRollback();
+            && (!run.memory.endsWithoutRollback() || run.memory.restoresInTheEnd());
     if (working) {
       holdUnknown(node, Text.of("left-open.still-working"));
     }

@@ -25,6 +25,9 @@ final class WaysOn {
    * @param leaving whether the step is being stopped
    */
   List<WayOn> of(Node node, Hold.Kind kind, boolean unknown, boolean leaving) {
+    if (kind == Hold.Kind.CHANGED_MEANWHILE) {
+      return List.of(WayOn.RETRY, WayOn.SKIP, WayOn.ABORT);
+    }
     List<WayOn> ways = new ArrayList<>();
     boolean done = mayBeDone(node, kind, unknown, leaving);
     if (done && unknown) {
@@ -53,7 +56,7 @@ final class WaysOn {
       ways.add(WayOn.UNDO);
     }
     ways.add(WayOn.ABORT);
-    return ways;
+    return List.copyOf(ways);
   }
 
   /** Whether {@code done} is offered. While stopping, it only confirms that the change happened. */

@@ -160,6 +160,7 @@ final class ApprovalRequests {
         new LoopLengths(run).check(approvals.inside(node));
       }
       gate.contents.pose(question(node) + shares(node));
+      new TimeLimits(run, approvals).settle(node);
       long characters = 0;
       for (Node covered : approvals.covered(node)) {
         Step.Action action = covered.action();

@@ -170,6 +170,7 @@ final class Approvals {
       String leaf = "bound " + Json.digest(contents.bound());
       covered.add(new GateMemory.Covered(true, "", leaf, new TreeMap<>()));
     }
+    new TimeLimits(run, this).covered(node).ifPresent(covered::add);
     contents.cover(covered);
     return new ApprovalRequest(
         run.start.body().definitionDigest(),
@@ -200,7 +201,7 @@ final class Approvals {
   }
 
   /** The value of a template in a cleanup, if it can no longer change. */
-  Optional<Object> settled(GateMemory.Aside aside, String template) {
+  Optional<Object> settled(GateMemory.Aside aside, Object template) {
     return asides.settled(aside, template);
   }
 

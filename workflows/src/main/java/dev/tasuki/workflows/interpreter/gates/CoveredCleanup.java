@@ -212,7 +212,7 @@ final class CoveredCleanup {
     }
   }
 
-  Optional<Object> settled(GateMemory.Aside aside, String template) {
+  Optional<Object> settled(GateMemory.Aside aside, Object template) {
     Node node = run.tree.node(aside.at());
     return aside.at().equals(aside.path())
         ? settled(
@@ -228,13 +228,33 @@ final class CoveredCleanup {
       Node node, Reference reference, Bindings seen, Optional<GateMemory.Part> of) {
     return switch (reference.root()) {
       // A block's parameters may depend on steps yet to run; the run's own are signed.
-      case "params" -> node.frame.withParameters().kind == Frame.Kind.WHOLE;
+      case "params" ->
+          node.frame.withParameters().kind == Frame.Kind.WHOLE
+              || isKnownToTheWayBack(node, reference);
       case "run", "target" -> true;
       case "input" -> of.filter(part -> part.input().containsKey(reference.name())).isPresent();
-      case "steps", "state", "failure", "vars", "now", "alert", "result" -> false;
+      case "steps" -> isKnownToTheWayBack(node, reference);
+      case "state", "failure", "vars", "now", "alert", "result" -> false;
       // Any other name is the item of an enclosing loop.
       default -> seen.variables().containsKey(reference.root());
     };
+  }
+
+  /** Approvers of a timed change also get the values that were read before its gate. */
+  private boolean isKnownToTheWayBack(Node node, Reference reference) {
+    Optional<Node> gate = node.gatekeeper().filter(it -> it.placed.isTimed());
+    if (node.role != Node.Role.UNDO || gate.isEmpty() || reference.name().isEmpty()) {
+      return false;
+    }
+    if (reference.isOf("params")) {
+      // A block inside the undo gets its parameters only when the undo runs.
+      return node.frame.withParameters().owner.filter(Node::aside).isEmpty()
+          && ahead.waitsFor(gate.get(), node, reference).isEmpty();
+    }
+    return run.scope
+        .meant(node, reference)
+        .filter(it -> !it.aside() && !it.inside(gate.get()) && run.step(it).over())
+        .isPresent();
   }
 
   GateStep asked(GateMemory.Aside aside) {

@@ -290,7 +290,8 @@ public final class Gatekeeper {
               node.path,
               GateDecisions.toType(run, node, gate),
               gate.contents.cleanups().stream().map(CoveredCleanup::shown).toList(),
-              excluded));
+              excluded,
+              new TimeLimits(run, approvals).shown(node)));
     }
     return shown;
   }

@@ -40,7 +40,7 @@ final class StepsAhead {
         .findFirst();
   }
 
-  private Optional<String> waitsFor(Node gate, Node reader, Reference reference) {
+  Optional<String> waitsFor(Node gate, Node reader, Reference reference) {
     if (reference.root().equals("params")) {
       return parameter(gate, reader, reference);
     }

@@ -64,6 +64,7 @@ final class HeldInputs {
           UNDO_ASKED,
           UNDO_VALUES,
           UNDO_MISFIT,
+          CHANGED_MEANWHILE,
           REBOUND,
           DEBT ->
           Optional.of(Text.of("retry.not-failed"));

@@ -53,6 +53,8 @@ public final class HeldSteps {
   private final ItemCommands items;
   private final CancellationQuestion cancellation;
   private final Acceptances acceptances;
+  private final Unwinder unwinder;
+  private final TimedCommands timed;
 
   public HeldSteps(Run run, Gatekeeper gates, Attempts attempts, Unwinder unwinder) {
     this.run = run;
@@ -63,6 +65,8 @@ public final class HeldSteps {
     this.byHand = new DoneByHand(run, heldInputs, unwinder);
     this.acceptances = new Acceptances(run, retries);
     this.closing = new Closing(run);
+    this.unwinder = unwinder;
+    this.timed = new TimedCommands(run, unwinder.timed());
     this.items = new ItemCommands(run, attempts, retries);
     this.cancellation = new CancellationQuestion(run, attempts);
   }
@@ -85,7 +89,9 @@ public final class HeldSteps {
     if (run.memory.leaves() && (!abort || command.undo())) {
       throw new RunbookException(RunbookError.NOT_HELD, Text.of("order.already-leaving"));
     }
-    if (cancellation.isAnsweredBy(command)) {
+    if (command.wayOn().isAboutTime()) {
+      timed.check(command);
+    } else if (cancellation.isAnsweredBy(command)) {
       cancellation.check(command);
       checkNoFields(command);
     } else if (skipsWaitingItem(command)) {
@@ -172,7 +178,7 @@ public final class HeldSteps {
     switch (command.wayOn()) {
       case RETRY -> retries.check(node, hold.get(), command);
       case DONE -> byHand.check(node, hold.get(), command);
-      case SKIP, UNDO, ABORT, PASS, ACCEPT, CLOSE, SKIP_ITEM, RETRY_FAILED ->
+      case SKIP, UNDO, ABORT, PASS, ACCEPT, CLOSE, SKIP_ITEM, RETRY_FAILED, EXTEND, END_NOW ->
           checkNoFields(command);
     }
   }
@@ -281,6 +287,10 @@ public final class HeldSteps {
       run.clicks.count(command.clickId(), command.person(), Text.of("order.asked-again"));
       return;
     }
+    if (command.wayOn().isAboutTime()) {
+      run.clicks.count(command.clickId(), command.person(), timed.carryOut(command));
+      return;
+    }
     boolean answersCancellation = cancellation.isAnsweredBy(command);
     if (answersCancellation && command.wayOn() == WayOn.RETRY) {
       Text goesOn = Text.of("cancel.goes-on", command.person().name());
@@ -307,6 +317,8 @@ public final class HeldSteps {
           case RETRY_FAILED -> items.retry(run.tree.node(command.step()));
           case ACCEPT -> acceptances.carryOut(run.tree.node(command.step()), command);
           case PASS -> pass(run.tree.node(command.step()), order);
+          case EXTEND, END_NOW ->
+              throw new IllegalStateException("This command is about no held step.");
         };
     if (List.of(WayOn.UNDO, WayOn.ABORT, WayOn.CLOSE).contains(command.wayOn())) {
       cancellation.close();
@@ -345,6 +357,9 @@ public final class HeldSteps {
       step.tries.ruleOut(step.calls.total() == 1);
       run.ends.stopped(node, Text.of("order.did-not-happen", said));
       return Text.of("answer.not");
+    }
+    if (step.holds.current().filter(it -> it.kind() == Hold.Kind.CHANGED_MEANWHILE).isPresent()) {
+      unwinder.keep(node);
     }
     step.holds.skip(command.person().name());
     run.over(node, StepState.SKIPPED, Text.of("order.skipped", said));

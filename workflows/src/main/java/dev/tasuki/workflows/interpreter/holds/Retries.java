@@ -206,6 +206,10 @@ final class Retries {
         step.enter();
       }
       case REBOUND -> step.enter();
+      case CHANGED_MEANWHILE -> {
+        step.inputs.forgetFacts();
+        step.enter();
+      }
       case FREEZE -> attempts.goOn(node);
       case UNDO_ASKED, UNDO_VALUES, UNDO_MISFIT -> unwinder.ordered(node);
       case DEBT -> unwinder.retry(node);

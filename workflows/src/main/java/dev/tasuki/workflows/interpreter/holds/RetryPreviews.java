@@ -38,7 +38,7 @@ record RetryPreviews(Run run, Attempts attempts) {
 
   private Stream<Node> resumed(Node node, Hold hold) {
     return switch (hold.kind()) {
-      case UNDO_ASKED, UNDO_VALUES, UNDO_MISFIT -> Stream.empty();
+      case UNDO_ASKED, UNDO_VALUES, UNDO_MISFIT, CHANGED_MEANWHILE -> Stream.empty();
       case UNKNOWN, FREEZE, REBOUND, MAX_DURATION -> Stream.of(node);
       case RESET ->
           run.holds().entrySet().stream()

@@ -19,6 +19,7 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.standing.StandingProof;
 import dev.tasuki.runs.view.parts.ApprovalWindow;
+import dev.tasuki.runs.view.parts.ApprovedTime;
 import dev.tasuki.runs.view.parts.CleanupStep;
 import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.ExcludedApprover;
@@ -318,7 +319,11 @@ public final class GateMemory {
    * @param confirm what an approver has to type
    */
   public OpenApproval shown(
-      String path, String confirm, List<CleanupStep> cleanups, List<ExcludedApprover> excluded) {
+      String path,
+      String confirm,
+      List<CleanupStep> cleanups,
+      List<ExcludedApprover> excluded,
+      Optional<ApprovedTime> time) {
     return new OpenApproval(
         path,
         revision,
@@ -339,7 +344,8 @@ public final class GateMemory {
         missing(),
         List.of(),
         window,
-        BoundPart.folded(contents.bound()));
+        BoundPart.folded(contents.bound()),
+        time);
   }
 
   /** Who may decide here. A request that could not be prepared has no policy of its own. */

@@ -55,6 +55,9 @@ public record Hold(
     /** A cleanup would go to another place, or call another file, than it is bound to. */
     @JsonProperty("rebound")
     REBOUND,
+    /** Somebody has changed the values that the undo of a timed change would overwrite. */
+    @JsonProperty("changed-meanwhile")
+    CHANGED_MEANWHILE,
     /** An undo failed. */
     @JsonProperty("debt")
     DEBT

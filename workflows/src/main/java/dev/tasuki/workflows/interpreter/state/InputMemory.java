@@ -100,6 +100,11 @@ public final class InputMemory {
     effects = previewed;
   }
 
+  /** The handler of an undo no longer compares the target with what its change has left. */
+  public void forgetFacts() {
+    facts = Optional.empty();
+  }
+
   /** Everywhere that the step's attempts went, the latest last. */
   public List<BoundPart> reached() {
     return reached;

@@ -79,7 +79,11 @@ public enum Purpose {
   @JsonProperty("group-late")
   GROUP_LATE(Meanwhile.WAITS),
   @JsonProperty("premise-watch")
-  PREMISE_WATCH(Meanwhile.WAITS);
+  PREMISE_WATCH(Meanwhile.WAITS),
+  @JsonProperty("time-limit")
+  TIME_LIMIT(Meanwhile.WAITS),
+  @JsonProperty("values-left")
+  VALUES_LEFT(Meanwhile.WORKS);
 
   private enum Meanwhile {
     WORKS,

@@ -13,6 +13,7 @@ import dev.tasuki.values.altered.Alterations;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.message.WithEnglish;
 import dev.tasuki.workflows.interpreter.protocol.JsonFields;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -59,6 +60,8 @@ public final class RunMemory {
 
   @JsonInclude(JsonInclude.Include.NON_DEFAULT)
   private boolean hasApproximable;
+
+  private Optional<TimedMemory> timed = Optional.empty();
 
   private Optional<Ending> ending = Optional.empty();
   private boolean unwinding;
@@ -153,6 +156,20 @@ public final class RunMemory {
 
   public void receivedApproximable() {
     hasApproximable = true;
+  }
+
+  public Optional<TimedMemory> timed() {
+    return timed;
+  }
+
+  public void limitTime(String gate, Duration length, Duration longest) {
+    checkState(timed.isEmpty(), "A run has one time limit.");
+    timed = Optional.of(TimedMemory.of(gate, length, longest));
+  }
+
+  /** Whether the run will undo timed changes, even if it ends without a rollback. */
+  public boolean restoresInTheEnd() {
+    return timed.isPresent() && !leaves();
   }
 
   public Optional<Ending> ending() {

@@ -25,6 +25,7 @@ public final class Unwinder {
   private final Walk walk;
   private final UndoQuestions questions;
   private final Restarts restarts;
+  private final TimedChanges timed;
 
   public Unwinder(Run run, Locks locks, Walk walk) {
     this.run = run;
@@ -32,12 +33,18 @@ public final class Unwinder {
     this.walk = walk;
     this.questions = new UndoQuestions(run);
     this.restarts = new Restarts(run.memory, run.tree);
+    this.timed = new TimedChanges(run);
+  }
+
+  public TimedChanges timed() {
+    return timed;
   }
 
   /**
    * Unwinds the stack, and returns whether it has finished with no failed rollback.
    *
-   * @param undo whether changes are undone; {@code finally} steps run either way
+   * @param undo whether changes are undone; {@code finally} steps run either way, and so does the
+   *     undo of a timed change that is due
    */
   public boolean advance(boolean undo) {
     List<RunMemory.Undoable> stack = run.memory.stack();
@@ -50,7 +57,7 @@ public final class Unwinder {
     }
     for (int i = stack.size() - 1; i >= 0; i--) {
       RunMemory.Undoable entry = stack.get(i);
-      boolean wanted = undo || entry.kind == RunMemory.Undoable.Kind.FINALLY;
+      boolean wanted = undo || entry.kind == RunMemory.Undoable.Kind.FINALLY || timed.isDue(entry);
       if (wanted && !entry.settled && !unwind(entry)) {
         return false;
       }
@@ -83,7 +90,7 @@ public final class Unwinder {
       return true;
     }
     if (run.paused()
-        || (change && questions.asksForOrder(steps.getFirst()))
+        || (change && !timed.covers(undo) && questions.asksForOrder(steps.getFirst()))
         || locks.delayCleanup(steps.get(Math.min(undo.cursor, steps.size() - 1)))) {
       return false;
     }
@@ -111,6 +118,7 @@ public final class Unwinder {
       // Each set of inputs that the step ran with is undone separately.
       run.step(node).turnToEarlierTry();
       steps.forEach(restarts::fromTheBeginning);
+      steps.forEach(it -> run.step(it).inputs.forgetFacts());
       if (steps.getFirst().role != Node.Role.INVERSE) {
         run.step(steps.getFirst()).holds.confirmUndo(false);
       }
@@ -127,6 +135,16 @@ public final class Unwinder {
     StepMemory step = run.step(undo);
     step.holds.confirmUndo(true);
     step.backToStart();
+  }
+
+  /** Gives up the rest of the undo that has this step, so that its change stays in place. */
+  public void keep(Node undo) {
+    for (RunMemory.Undoable entry : run.memory.stack()) {
+      if (entry.kind == RunMemory.Undoable.Kind.UNDO && steps(entry).contains(undo)) {
+        entry.state = UndoState.REGISTERED;
+        entry.settled = true;
+      }
+    }
   }
 
   private boolean failed(Node node) {

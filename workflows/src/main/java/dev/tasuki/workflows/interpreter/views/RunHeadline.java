@@ -19,6 +19,7 @@ import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
+import dev.tasuki.workflows.interpreter.state.TimedMemory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -48,7 +49,7 @@ record RunHeadline(Run run) {
     if (stopped().isPresent()) {
       return RunState.PAUSED;
     }
-    if (memory.isEnding()) {
+    if (memory.isEnding() && !waitsOnlyForTime()) {
       return memory.ending().get().undo() ? RunState.UNDOING : RunState.RUNNING;
     }
     boolean asks =
@@ -81,7 +82,11 @@ record RunHeadline(Run run) {
 
   /** Whether a run that is ending has nothing in progress, and so waits for a responder. */
   private boolean settledButHeld() {
-    return run.memory.pending.byId().isEmpty();
+    return run.memory.pending.stream().allMatch(it -> it.purpose() == Purpose.TIME_LIMIT);
+  }
+
+  private boolean waitsOnlyForTime() {
+    return run.memory.timed().filter(TimedMemory::onlyWaits).isPresent();
   }
 
   Text wrong(OpenItems open) {
@@ -113,6 +118,9 @@ record RunHeadline(Run run) {
     }
     if (state == RunState.PAUSED) {
       return paused();
+    }
+    if (open.timed().isPresent() && waitsOnlyForTime()) {
+      return Text.of("timed.now", open.timed().get().until());
     }
     if (!open.approvals().isEmpty()) {
       OpenApproval first = open.approvals().getFirst();

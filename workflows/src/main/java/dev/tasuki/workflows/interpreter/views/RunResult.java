@@ -29,6 +29,10 @@ public record RunResult(Text message, Optional<String> caveat) {
 
   /** Computes the final result. If the history has lost changes, it never says that none remain. */
   public static RunResult of(Run run, RunMemory.Ending ending, boolean hasForgotten) {
+    return new TimedResult(run).addedTo(ofSteps(run, ending, hasForgotten), ending);
+  }
+
+  private static RunResult ofSteps(Run run, RunMemory.Ending ending, boolean hasForgotten) {
     Text said = run.ends.result(ending);
     boolean current = run.memory.follows(RuleChange.RESULT_COMES_FROM_THE_CHANGES);
     boolean computed = current && !run.dryRun.on();

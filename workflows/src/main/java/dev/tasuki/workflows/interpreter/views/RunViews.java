@@ -35,6 +35,7 @@ import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
 import dev.tasuki.workflows.interpreter.holds.HeldSteps;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
+import dev.tasuki.workflows.interpreter.undo.TimedChanges;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,9 +54,11 @@ public final class RunViews {
   private final StepViews steps;
   private final RunHeadline headline;
   private final ChangeViews changes;
+  private final TimedChanges timed;
 
-  public RunViews(Run run, Gatekeeper gates, Forms forms, HeldSteps heldSteps) {
+  public RunViews(Run run, Gatekeeper gates, Forms forms, HeldSteps heldSteps, TimedChanges timed) {
     this.run = run;
+    this.timed = timed;
     this.requests = new RequestViews(run, gates);
     this.loops = new LoopViews(run);
     this.forms = forms;
@@ -132,7 +135,8 @@ public final class RunViews {
   }
 
   private OpenItems items(Open open) {
-    return new OpenItems(open.approvalRequests(), open.holds(), open.forms(), locks());
+    return new OpenItems(
+        open.approvalRequests(), open.holds(), open.forms(), locks(), timed.shown());
   }
 
   /** The view with every item of every loop. */

@@ -16,6 +16,7 @@ import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Receivers;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.ServiceCall;
+import dev.tasuki.workflows.interpreter.context.ValuesLeft;
 import dev.tasuki.workflows.interpreter.context.Walk;
 import dev.tasuki.workflows.interpreter.forms.Forms;
 import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
@@ -242,6 +243,7 @@ public final class Walker implements Walk {
 
   private void enter(Node node) {
     if (run.dropped.leavesOut(node)
+        || new ValuesLeft(run).delays(node)
         || run.turns.defer(node)
         || (wantsLocks(node) && locks.missing(node))) {
       return;

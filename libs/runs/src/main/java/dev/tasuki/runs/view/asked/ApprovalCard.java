@@ -12,6 +12,7 @@ import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.loop.RepeatedCode;
+import dev.tasuki.runs.view.parts.ApprovedTime;
 import dev.tasuki.runs.view.parts.CleanupStep;
 import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.ExcludedApprover;
@@ -20,6 +21,7 @@ import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.VisibleText;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -219,6 +221,7 @@ public record ApprovalCard(
     rows.add(WARNING, "no-undo", withoutUndo(changes, language));
     rows.add(WARNING, "unpinned", waivers(scripts, language));
     rows.add(WARNING, "unread", bound(request, BoundPart::unread, language));
+    request.time().ifPresent(time -> addTime(rows, run, time, language));
     if (run.target().isPlace()) {
       rows.add(SUBJECT, "target", run.target().withEnvironment());
     }
@@ -260,6 +263,24 @@ public record ApprovalCard(
         "digest",
         Text.of("asked.digest", digits(request), request.revision()).in(language));
     return rows.list();
+  }
+
+  private static void addTime(CardRows rows, RunView run, ApprovedTime time, Locale language) {
+    rows.add(
+        SUBJECT,
+        "time",
+        Text.of(
+                time.longest().equals(time.length()) ? "asked.time.fixed" : "asked.time",
+                DurationText.write(time.length()),
+                DurationText.write(time.longest()))
+            .in(language));
+    rows.add(
+        SUBJECT,
+        "way-back",
+        time.wayBackTexts().stream()
+            .map(StepTitles.of(run)::in)
+            .map(it -> VisibleText.of(it.in(language)))
+            .toList());
   }
 
   /** Enough hexadecimal digits of its digest to tell two approval requests apart. */

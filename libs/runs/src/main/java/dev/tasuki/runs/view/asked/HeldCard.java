@@ -8,6 +8,7 @@ import dev.tasuki.runs.view.parts.RetryPreview;
 import dev.tasuki.runs.view.run.ChangeLine;
 import dev.tasuki.runs.view.run.RollbackPreview;
 import dev.tasuki.runs.view.run.StepTitles;
+import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -55,6 +56,9 @@ public record HeldCard(String headline, String why, List<Way> ways, List<CardRow
     }
 
     private static String key(HeldStep held, String word) {
+      if (held.code().equals(RunbookError.CHANGED_MEANWHILE.id()) && ANSWERS.contains(word)) {
+        return "way.changed." + word;
+      }
       if (word.equals("retry") && held.path().equals(HeldStep.CANCELLATION)) {
         return "way.go-on";
       }

@@ -30,6 +30,7 @@ import java.util.Optional;
  * @param loops the covered loops whose size or pace approvers need to know
  * @param window present for a rollout, whose approval lasts longer than others
  * @param bound where its steps go, and the files that they call
+ * @param time present if its changes are undone after a time
  */
 public record OpenApproval(
     String gate,
@@ -51,7 +52,8 @@ public record OpenApproval(
     List<List<String>> missing,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CoveredLoop> loops,
     Optional<ApprovalWindow> window,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BoundPart> bound) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BoundPart> bound,
+    Optional<ApprovedTime> time) {
   /** The text of a gate is cut at so many characters, and then ends with an ellipsis. */
   public static final int LONGEST_ASK = 1_000;
 
@@ -109,6 +111,7 @@ public record OpenApproval(
         missing,
         otherLoops,
         window,
-        bound);
+        bound,
+        time);
   }
 }

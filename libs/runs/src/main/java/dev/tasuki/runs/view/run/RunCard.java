@@ -94,7 +94,7 @@ public record RunCard(
             .toList(),
         NowText.of(run, language, times),
         run.state().ended() ? said.apply(run.result()) : "",
-        run.state().ended() ? List.of() : waits(run, language),
+        run.state().ended() ? List.of() : waits(run, language, times),
         run.progress().noteTexts().stream().map(said).toList(),
         FixOffer.shown(run, language).stream()
             .map(offer -> offer.titled(id -> label(run, id, language)))
@@ -173,7 +173,7 @@ public record RunCard(
         : run.start().requester().name();
   }
 
-  private static List<String> waits(RunView run, Locale language) {
+  private static List<String> waits(RunView run, Locale language, UnaryOperator<String> times) {
     List<String> waits = new ArrayList<>();
     if (run.state() == RunState.PAUSED) {
       waits.add(Text.of("view.waiting.paused").in(language));
@@ -193,6 +193,10 @@ public record RunCard(
     run.open().locks().stream()
         .filter(lock -> !lock.held())
         .forEach(it -> waits.add(queued(it, language)));
+    run.open()
+        .timed()
+        .filter(_ -> run.progress().nowText().argumentOf("timed.now", 0).isEmpty())
+        .ifPresent(it -> waits.add(Text.of("view.waiting.timed", it.until()).in(language, times)));
     return List.copyOf(waits);
   }
 
