@@ -63,6 +63,10 @@ public final class Draft {
     return Text.of(key, words).in(language);
   }
 
+  public String text(Text text) {
+    return text.in(language);
+  }
+
   public String reason(NotUnderstoodException why) {
     return why.in(language);
   }
@@ -180,18 +184,21 @@ public final class Draft {
     }
     if (facts.risk().atLeast(Risk.IRREVERSIBLE)
         && steps.stream().noneMatch(step -> step.keys.containsKey("evidence"))) {
-      // The checker needs a read here, and the file names none. This one works anywhere.
-      DraftStep read =
-          DraftStep.action(
-              id(change.id() + "-evidence"),
-              "aws.call",
-              map("service", "sts", "operation", "GetCallerIdentity"));
-      read.set("evidence", text("draft.evidence.caller")).decide(text("draft.todo.evidence"));
+      DraftStep read = caller(change).decide(text("draft.todo.evidence"));
       if (change.keys.containsKey("target")) {
         read.set("target", change.keys.get("target"));
       }
       steps.addFirst(read);
     }
+  }
+
+  /** The evidence that the checker needs before an irreversible change. It works anywhere. */
+  public DraftStep caller(DraftStep change) {
+    return DraftStep.action(
+            id(change.id() + "-evidence"),
+            "aws.call",
+            map("service", "sts", "operation", "GetCallerIdentity"))
+        .set("evidence", text("draft.evidence.caller"));
   }
 
   /**

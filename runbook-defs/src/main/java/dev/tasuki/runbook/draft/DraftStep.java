@@ -129,12 +129,19 @@ public final class DraftStep {
   }
 
   /** Empty also for a call that the catalogue refuses; the checker says why. */
-  Optional<ContractFacts> facts() {
+  public Optional<ContractFacts> facts() {
     return StandardCatalogue.get()
         .find(String.valueOf(keys.get("action")))
         .map(contract -> contract.choose(new TreeMap<>(with())))
         .filter(ContractFacts.class::isInstance)
         .map(ContractFacts.class::cast);
+  }
+
+  /** The key {@code steps} with these steps, as a runbook has it. */
+  public static String yaml(List<DraftStep> steps) {
+    DraftYaml yaml = new DraftYaml();
+    yaml.entry("", "steps", steps);
+    return yaml.text();
   }
 
   /** All steps in a tree of maps, lists and steps, in the order of the file. */

@@ -17,10 +17,14 @@ public final class NotUnderstoodException extends RuntimeException {
   }
 
   public String in(Locale language) {
+    return text().in(language);
+  }
+
+  public Text text() {
     Object[] shown = new Object[words.length];
     for (int i = 0; i < words.length; i++) {
       shown[i] = DraftText.shown(DraftText.readable(words[i]), 300);
     }
-    return Text.of(key, shown).in(language);
+    return Text.of(key, shown);
   }
 }

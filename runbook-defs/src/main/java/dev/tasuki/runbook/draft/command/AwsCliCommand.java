@@ -102,8 +102,7 @@ record AwsCliCommand(Draft draft, ShellSettings settings) {
     own(line, "region").ifPresent(region -> more.put("region", region));
     own(line, "max-items").ifPresent(most -> more.put("limit", draft.parameters().number(most)));
     DraftStep step = call.step(command.getLast(), given, more);
-    own(line, "profile")
-        .ifPresent(profile -> step.set("target", settings.target("account", profile)));
+    own(line, "profile").ifPresent(profile -> settings.direct(step, "account", profile));
     return step;
   }
 

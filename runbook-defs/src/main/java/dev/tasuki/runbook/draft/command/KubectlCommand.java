@@ -54,7 +54,7 @@ final class KubectlCommand {
     context.ifPresent(name ->
         steps.stream()
             .filter(step -> !step.id().isEmpty())
-            .forEach(step -> step.set("target", settings.target("cluster", name))));
+            .forEach(step -> settings.direct(step, "cluster", name)));
     return steps;
   }
 }

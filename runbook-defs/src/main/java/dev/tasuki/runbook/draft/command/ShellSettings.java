@@ -1,34 +1,16 @@
 package dev.tasuki.runbook.draft.command;
 
-import static dev.tasuki.runbook.draft.DraftStep.map;
+import dev.tasuki.runbook.draft.DraftStep;
 
-import dev.tasuki.runbook.draft.Draft;
-import dev.tasuki.runbook.draft.DraftText;
-
-/** Declares the parameters that say where kubectl and the AWS CLI work. */
-record ShellSettings(Draft draft) {
+/** Stands for the settings of the user's shell, which say where kubectl and the AWS CLI work. */
+public interface ShellSettings {
   /** The namespace of a line that names none. */
-  String currentNamespace() {
-    return draft
-        .parameters()
-        .declare(
-            "=namespace",
-            "currentNamespace",
-            map("type", "name", "description", draft.text("draft.parameter.namespace")));
-  }
+  String currentNamespace();
 
   /**
-   * The parameter that says which configured target a context or profile stands for.
+   * Sends a step to the target that a context or a profile stands for.
    *
    * @param type {@code cluster} or {@code account}
    */
-  String target(String type, String name) {
-    String shown = DraftText.line(DraftText.readable(name), 100);
-    return draft
-        .parameters()
-        .declare(
-            type + "=" + name,
-            type + "-" + shown.substring(shown.lastIndexOf('/') + 1),
-            map("type", type, "description", draft.text("draft.parameter." + type, shown)));
-  }
+  void direct(DraftStep step, String type, String name);
 }

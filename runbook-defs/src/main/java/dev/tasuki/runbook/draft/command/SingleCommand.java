@@ -27,28 +27,36 @@ public final class SingleCommand {
 
   /** Empty if no action does the same as the origin's filled text, which then needs a script. */
   public static Optional<List<DraftStep>> steps(Draft draft, DraftOrigin origin) {
-    String shape = PLAIN_EXPRESSION.matcher(origin.filled()).replaceAll("value");
-    if (!PLAIN_COMMAND.matcher(shape).matches() || shape.contains("{{")) {
-      return Optional.empty();
-    }
-    ShellText line = DraftText.asShell(origin.filled());
-    Optional<List<String>> words = line.words();
-    if (words.isEmpty() || BRACES.matcher(line.code()).find()) {
-      return Optional.empty();
-    }
-    List<String> command = words.get();
-    ShellSettings settings = new ShellSettings(draft);
     try {
       draft.requireAccepted(origin);
       return Optional.of(
           draft.actions(
-              origin,
-              command.getFirst().equals("aws")
-                  ? new AwsCliCommand(draft, settings).steps(command)
-                  : new KubectlCommand(draft, settings).steps(command)));
+              origin, translate(draft, new SettingsAsParameters(draft), origin.filled())));
     } catch (NotUnderstoodException _) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * The bare actions for a command, without gate, title or undo.
+   *
+   * @throws NotUnderstoodException if no action does the same
+   */
+  public static List<DraftStep> translate(Draft draft, ShellSettings settings, String text) {
+    String joined = text.replaceAll("\\h+\\\\\\n\\h*", " ");
+    String shape = PLAIN_EXPRESSION.matcher(joined).replaceAll("value");
+    ShellText line = DraftText.asShell(text);
+    Optional<List<String>> words = line.words();
+    if (!PLAIN_COMMAND.matcher(shape).matches()
+        || shape.contains("{{")
+        || words.isEmpty()
+        || BRACES.matcher(line.code()).find()) {
+      throw new NotUnderstoodException("draft.why.shell");
+    }
+    List<String> command = words.get();
+    return command.getFirst().equals("aws")
+        ? new AwsCliCommand(draft, settings).steps(command)
+        : new KubectlCommand(draft, settings).steps(command);
   }
 
   /**
