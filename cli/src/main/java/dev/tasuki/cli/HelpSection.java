@@ -48,6 +48,7 @@ import dev.tasuki.cli.run.CloseCommand;
 import dev.tasuki.cli.run.DelayedCommand;
 import dev.tasuki.cli.run.DenyCommand;
 import dev.tasuki.cli.run.DiagnoseCommand;
+import dev.tasuki.cli.run.DoCommand;
 import dev.tasuki.cli.run.DoneCommand;
 import dev.tasuki.cli.run.EndNowCommand;
 import dev.tasuki.cli.run.ExtendCommand;
@@ -90,6 +91,7 @@ public enum HelpSection {
       DescribeCommand.class,
       PlanCommand.class,
       StartCommand.class,
+      DoCommand.class,
       RerunCommand.class,
       DelayedCommand.class,
       RunsCommand.class,

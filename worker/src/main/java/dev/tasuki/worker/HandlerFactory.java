@@ -74,6 +74,7 @@ import dev.tasuki.protocol.binding.ConfiguredDestinations;
 import dev.tasuki.protocol.incident.IncidentCard;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.UsedIds;
+import dev.tasuki.protocol.oneoff.OneOffBounds;
 import dev.tasuki.protocol.policy.CurrentApprovers;
 import dev.tasuki.protocol.policy.GatePolicies;
 import dev.tasuki.runs.pause.SwitchboardCopies;
@@ -192,6 +193,7 @@ final class HandlerFactory {
             TaskQueues.DEFAULT,
             InstantSource.system())
         .admitting(new NewRuns(configuration, histories))
+        .within(() -> OneOffBounds.of(configuration))
         .with(standing.check);
   }
 

@@ -43,6 +43,7 @@ record CallVerifier(Credentials credentials, Journal journal, FailureMapper fail
       ContractFacts facts = handler.contract().facts(call.input());
       Caller caller = caller(task);
       credentials.checkContract(call, handler.contract(), use(phase, call), caller);
+      credentials.checkOneOff(call, facts.action(), caller);
       TargetKind place = placeForRights(handler, call, changes);
       if (place != TargetKind.NONE) {
         credentials.checkTarget(call, place, changes, caller);

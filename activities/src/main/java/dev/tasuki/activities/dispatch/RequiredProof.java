@@ -4,6 +4,7 @@ import dev.tasuki.activities.handler.ActionHandler;
 import dev.tasuki.activities.handler.DetachedHandler;
 import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.ActionPhase;
+import dev.tasuki.runs.start.OneOff;
 
 /** How much a call has to prove before its handler sees it. */
 enum RequiredProof {
@@ -11,7 +12,10 @@ enum RequiredProof {
   RUN,
   /** The call also matches a step of that run's runbook. */
   STEP,
-  /** The call is a read that runs a team's code, and its approval is verified too. */
+  /**
+   * The call is a read that runs a team's code, or is in a one-off run. Its approval is verified
+   * too.
+   */
   APPROVED_READ,
   /** The call also has the right to execute on its target, and any approval that it needs. */
   CHANGE;
@@ -21,7 +25,9 @@ enum RequiredProof {
       ActionPhase phase, ActionHandler<?, ?> handler, ActionCall call, boolean changes) {
     boolean detached = handler instanceof DetachedHandler;
     RequiredProof ofScript = call.approval().isPresent() ? APPROVED_READ : STEP;
-    RequiredProof toAct = changes ? CHANGE : detached ? ofScript : RUN;
+    RequiredProof toRead =
+        OneOff.is(call.run().runbook()) ? APPROVED_READ : detached ? ofScript : RUN;
+    RequiredProof toAct = changes ? CHANGE : toRead;
     return switch (phase) {
       case LOOK, IDENTIFY, RESET_CHECK -> RUN;
       case CLEAN_UP, FOLLOW, RELEASE -> STEP;

@@ -127,7 +127,7 @@ public record ReadPageAnswers(
   private boolean mayAnswer(Person person, IncidentOpening opening) {
     return (opening.restrictedTo().isEmpty() || person.groups().contains(opening.restrictedTo()))
         && new IncidentRights(
-                new Allowances(configuration.policy().may()), new TargetLookup(configuration))
+                new Allowances(configuration.policy()), new TargetLookup(configuration))
             .mayCommand(person, opening.targets());
   }
 }

@@ -20,6 +20,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.start.OneOff;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
@@ -73,7 +74,7 @@ final class ApprovalCheck {
 
   /**
    * Checks a change's approval. Only a reversible change outside any gate needs none, and only if
-   * no agent started the run and the change adds no container to a pod.
+   * no agent started the run, the run is no one-off run, and the change adds no container to a pod.
    *
    * @param standing judges a gate that has passed under a standing approval, in place of its
    *     decisions
@@ -90,6 +91,9 @@ final class ApprovalCheck {
       ChangedBy changed,
       Function<GateRequest, List<String>> standing) {
     if (call.approval().isEmpty()) {
+      if (OneOff.is(call.run().runbook())) {
+        throw unproven(call, Text.of("one-off.unapproved"));
+      }
       if (action.equals(TestConnection.NAME)) {
         throw unproven(call, Text.of("connect.unapproved"));
       }

@@ -35,6 +35,13 @@ public interface Credentials {
       ActionCall call, ActionContract<?, ?> contract, ContractUse use, Caller caller) {}
 
   /**
+   * Checks a call that belongs to a one-off run against {@code policy.one-off}, in every phase.
+   *
+   * @throws RunbookException {@code NOT_ALLOWED}, {@code RUN_UNPROVEN}
+   */
+  default void checkOneOff(ActionCall call, String action, Caller caller) {}
+
+  /**
    * Finds the text of a script or a probe in the run's definition, by its digest.
    *
    * @throws RunbookException {@code RUN_UNPROVEN}

@@ -2,6 +2,7 @@ package dev.tasuki.activities.trust;
 
 import dev.tasuki.activities.handler.Proven;
 import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
@@ -11,6 +12,7 @@ import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.protocol.oneoff.OneOffBounds;
 import dev.tasuki.protocol.policy.CurrentApprovers;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.Outline;
@@ -21,6 +23,7 @@ import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.OneOff;
 import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.error.RunbookError;
@@ -34,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -48,6 +52,7 @@ public final class Trust implements Credentials {
   private final TargetRule reachable;
   private final Optional<StandingCheck> standing;
   private final Consumer<RunReference> installation;
+  private final Supplier<OneOffBounds> oneOff;
 
   /** Checks that a run may act on a target; see {@link ReachableTargets#check}. */
   @FunctionalInterface
@@ -96,26 +101,51 @@ public final class Trust implements Credentials {
         new ApprovalCheck(verifier, policy, approvers, provenFrom, places, severities, clock);
     this.standing = Optional.empty();
     this.installation = _ -> {};
+    this.oneOff = () -> new OneOffBounds(List.of(), Map.of(), Catalogue.of(List.of()));
   }
 
   private Trust(
-      Trust ordinary, Optional<StandingCheck> standing, Consumer<RunReference> installation) {
+      Trust ordinary,
+      Optional<StandingCheck> standing,
+      Consumer<RunReference> installation,
+      Supplier<OneOffBounds> oneOff) {
     this.verifier = ordinary.verifier;
     this.reachable = ordinary.reachable;
     this.lineage = ordinary.lineage;
     this.approvals = ordinary.approvals;
     this.standing = standing;
     this.installation = installation;
+    this.oneOff = oneOff;
   }
 
   /** The same checks, which also accept standing approvals. */
   public Trust with(StandingCheck check) {
-    return new Trust(this, Optional.of(check), installation);
+    return new Trust(this, Optional.of(check), installation, oneOff);
   }
 
   /** The same checks, and one that is given the root of each run that would change a system. */
   public Trust admitting(Consumer<RunReference> check) {
-    return new Trust(this, standing, check);
+    return new Trust(this, standing, check, oneOff);
+  }
+
+  /** The same checks, which also accept the one-off runs that lie within these bounds. */
+  public Trust within(Supplier<OneOffBounds> bounds) {
+    return new Trust(this, standing, installation, bounds);
+  }
+
+  @Override
+  public void checkOneOff(ActionCall call, String action, Caller caller) {
+    SignedStarts.Origin origin = lineage.of(call, caller);
+    List<RunReference> ancestors = lineage.ancestors(caller);
+    if (!OneOff.is(call.run().runbook())
+        && ancestors.stream().noneMatch(it -> OneOff.is(it.runbook()))) {
+      return;
+    }
+    if (!ancestors.isEmpty()) {
+      throw SignedStarts.unproven(Text.of("one-off.not-one-gate"));
+    }
+    oneOff.get().checkCall(origin.start(), origin.runbook(), call, action);
+    WrittenStep.check(origin.runbook(), call, action, ChangedBy.of(call, verifier));
   }
 
   @Override

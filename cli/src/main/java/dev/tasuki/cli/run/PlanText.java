@@ -1,13 +1,19 @@
 package dev.tasuki.cli.run;
 
+import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.cli.IndentedText;
 import dev.tasuki.cli.author.ChangesText;
 import dev.tasuki.cli.author.StepText;
+import dev.tasuki.protocol.api.OneOffPlan;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.plan.PlanCard;
 import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import java.util.List;
 import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Formats a plan: its target, changes and approvers, and in the full form every step. */
@@ -23,6 +29,23 @@ public final class PlanText {
   /** For the person who is about to start it. */
   String of(PlanAnswer plan) {
     return of(plan, true);
+  }
+
+  /** Each proposed line with the call that it has become, and then the plan. */
+  String of(OneOffPlan plan) {
+    text.head(Text.of("cli.describe.steps").in(language));
+    for (OneOffPlan.Call call : plan.calls()) {
+      text.line(1, clean(call.title()));
+      SortedMap<String, Object> input = new TreeMap<>(call.input());
+      // The plan shows a script in full.
+      input.keySet().removeAll(List.of("script", "interpreter", RunScript.UNBOUND));
+      text.line(2, clean(call.action() + " " + Json.write(input)));
+    }
+    plan.notes().forEach(note -> text.line(1, clean(note.in(language))));
+    text.head(Text.of("cli.do.because", clean(plan.reason())).in(language));
+    plan.incident()
+        .ifPresent(id -> text.line(1, Text.of("cli.do.incident", clean(id)).in(language)));
+    return of(plan.plan());
   }
 
   /** For a user who confirms alone. */

@@ -61,7 +61,7 @@ final class StartFlow {
     StartRequest request = wanted;
     if (mode.equals(EXECUTE)) {
       PlanAnswer plan = api.post("plans", wanted, PlanAnswer.class).value();
-      show(command, plan);
+      show(command, new PlanText(command.language(), command.terminal().color()).of(plan));
       if (!yes) {
         later.ifPresent(time ->
             command
@@ -83,7 +83,12 @@ final class StartFlow {
               "delayed-starts", new DelayedStartRequest(request, later.get()), DelayedStart.class),
           start -> command.terminal().fitted(DelayedCommand.told(command, start)));
     }
-    Api.Reply<StartAnswer> reply = api.post("runs", request, StartAnswer.class);
+    return tell(command, api, api.post("runs", request, StartAnswer.class), mode, watch);
+  }
+
+  /** Says that the run has started, and follows it if the user wants that. */
+  static ExitCode tell(
+      ServerCommand command, Api api, Api.Reply<StartAnswer> reply, String mode, boolean watch) {
     command.print(
         reply, started -> command.terminal().fitted(StartCommand.told(started, mode, command)));
     return watch
@@ -110,8 +115,7 @@ final class StartFlow {
   }
 
   /** With JSON output, the plan is only for the user to read, so it goes to standard error. */
-  private static void show(ServerCommand command, PlanAnswer plan) {
-    String text = new PlanText(command.language(), command.terminal().color()).of(plan);
+  static void show(ServerCommand command, String text) {
     if (command.output == Output.json) {
       command.terminal().complain(text.stripTrailing());
     } else {
@@ -123,7 +127,7 @@ final class StartFlow {
    * In production, the user types the target's name instead of "yes", to show that they know where
    * the run acts.
    */
-  private static void confirm(ServerCommand command, String runbook, Target where) {
+  static void confirm(ServerCommand command, String runbook, Target where) {
     boolean named = where.isPlace() && where.environment().equals(PRODUCTION);
     String approval =
         named

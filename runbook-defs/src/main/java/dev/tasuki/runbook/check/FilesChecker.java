@@ -118,6 +118,11 @@ public final class FilesChecker {
     return check(LiteralInputs.loaded(files), Adjustment.NONE, catalogue, configuration);
   }
 
+  /** Checks one file that {@link LiteralInputs#loaded} has given, and that needs no other. */
+  public static Checked check(YamlFile loaded, Catalogue catalogue) {
+    return check(List.of(List.of(loaded)), Adjustment.NONE, catalogue, Optional.empty());
+  }
+
   private static Checked check(
       List<List<YamlFile>> files,
       Adjustment adjustment,

@@ -196,7 +196,8 @@ public final class LiteralInputs {
     return scalar.rewritten(text, text);
   }
 
-  private static YamlFile rewritten(YamlFile file, UnaryOperator<Mapping> change) {
+  /** The file with a change to the inputs of each of its scripts. */
+  public static YamlFile rewritten(YamlFile file, UnaryOperator<Mapping> change) {
     boolean hasSteps = file.defines().isPresent() || file.is(FileKind.SKELETON);
     return hasSteps ? file.with(inStep(file.mapping().orElseThrow(), change)) : file;
   }

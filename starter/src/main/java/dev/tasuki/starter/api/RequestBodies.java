@@ -14,6 +14,7 @@ import dev.tasuki.protocol.api.DrillRequest;
 import dev.tasuki.protocol.api.FreezeRequest;
 import dev.tasuki.protocol.api.GrantRequest;
 import dev.tasuki.protocol.api.IncidentRequest;
+import dev.tasuki.protocol.api.OneOffRequest;
 import dev.tasuki.protocol.api.OpenIncidentRequest;
 import dev.tasuki.protocol.api.ReviewRequest;
 import dev.tasuki.protocol.api.RevocationRequest;
@@ -50,6 +51,10 @@ final class RequestBodies {
         it.definition(),
         it.incident().map(String::strip),
         it.drill());
+  }
+
+  static OneOffRequest oneOff(byte[] body) {
+    return read(body, OneOffRequest.class);
   }
 
   static DelayedStartRequest delayedStart(byte[] body) {

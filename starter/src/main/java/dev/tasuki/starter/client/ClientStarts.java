@@ -73,15 +73,20 @@ public final class ClientStarts {
     if (answer.joined()) {
       audited(caller, request, () -> checkSame(request, answer.id()));
     }
-    if (client.get().callback().isPresent()) {
-      RunTimeline.Position first = timeline.beginning(answer.id());
+    callBack(caller, answer.id());
+    return answer;
+  }
+
+  /** Has the states of a run sent to the caller, if that is a client with a callback. */
+  public void callBack(Person caller, String run) {
+    if (api.get().client(caller.name()).flatMap(ApiSettings.Client::callback).isPresent()) {
+      RunTimeline.Position first = timeline.beginning(run);
       StarterTasks.startOnce(
           temporal,
           CallbackWorkflow.TYPE,
           CallbackWorkflow.TYPE + ":" + first.execution(),
-          new CallbackProgress(answer.id(), first, 0, Optional.empty(), false));
+          new CallbackProgress(run, first, 0, Optional.empty(), false));
     }
-    return answer;
   }
 
   /** A parameter must not lead a step to a place that the client may not name. */

@@ -3,6 +3,7 @@ package dev.tasuki.starter.library;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.library.ReloadAnswer;
 import dev.tasuki.runbook.library.LeftOutRunbooks;
+import dev.tasuki.runs.start.OneOff;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
@@ -85,6 +86,9 @@ public interface Runbooks {
   }
 
   private Text whyMissing(String id) {
+    if (OneOff.is(id)) {
+      return Text.of("one-off.no-runbook");
+    }
     if (isUnlisted(id)) {
       return Text.of("runbook.unlisted", id);
     }

@@ -45,8 +45,12 @@ public final class RunOccasions {
 
   /** What names no incident that the person may know of is only a label. */
   public Optional<Occasion> of(Person person, StartRequest request, Target target) {
-    String label = Bounded.whole("incident", request.incident().orElse(""), LONGEST_LABEL);
-    boolean drill = request.drill().orElse(false);
+    return of(person, request.incident().orElse(""), request.drill().orElse(false), target);
+  }
+
+  /** The same for the id of an incident, which is empty for none. */
+  public Optional<Occasion> of(Person person, String named, boolean drill, Target target) {
+    String label = Bounded.whole("incident", named, LONGEST_LABEL);
     Optional<IncidentView> found =
         IncidentIds.whole(label)
             .filter(id -> incidents.restriction(person, id).isPresent())

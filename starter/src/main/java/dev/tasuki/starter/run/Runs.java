@@ -66,14 +66,7 @@ public final class Runs {
    */
   public StartAnswer start(Person person, StartRequest request, Optional<String> requestId) {
     try {
-      RunStart start = allowed(person, request, requestId);
-      StartAnswer answer = start(start);
-      return new StartAnswer(
-          answer.id(),
-          answer.joined(),
-          answer.links(),
-          index.openBeside(answer.id(), start.target().name(), visibleTo(person)),
-          journalOutage());
+      return start(person, allowed(person, request, requestId));
     } catch (RunbookException e) {
       // By this the log leaves out the start of a run in a restricted incident.
       try (var _ = MDC.putCloseable("incident", Bounded.line(request.incident().orElse(""), 100))) {
@@ -81,6 +74,17 @@ public final class Runs {
       }
       throw e;
     }
+  }
+
+  /** As {@link #start(RunStart)}, and tells the person what may get in the run's way. */
+  public StartAnswer start(Person person, RunStart start) {
+    StartAnswer answer = start(start);
+    return new StartAnswer(
+        answer.id(),
+        answer.joined(),
+        answer.links(),
+        index.openBeside(answer.id(), start.target().name(), visibleTo(person)),
+        journalOutage());
   }
 
   /**
@@ -100,7 +104,11 @@ public final class Runs {
    * @throws RunbookException as {@link #start(Person, StartRequest, Optional)}
    */
   public PlanAnswer plan(Person person, StartRequest request) {
-    RunStart start = allowed(person, request, Optional.empty());
+    return plan(person, allowed(person, request, Optional.empty()));
+  }
+
+  /** The plan of a start that has been allowed. */
+  public PlanAnswer plan(Person person, RunStart start) {
     return Plans.of(
         start.runbook().pin(),
         start.runbook() instanceof RingRunbook ring ? ring.each().pin() : start.runbook().pin(),

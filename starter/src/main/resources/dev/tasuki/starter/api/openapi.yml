@@ -53,6 +53,40 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/PlanAnswer" }
         default: { $ref: "#/components/responses/Problem" }
+  /api/v1/one-off-plans:
+    post:
+      operationId: planOneOffRun
+      summary: Shows the steps that proposed commands become, and reads nothing from the target
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/OneOffRequest" }
+      responses:
+        "200":
+          description: The steps, who must approve them, and the digest that a start needs
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/OneOffPlan" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/one-off-runs:
+    post:
+      operationId: startOneOffRun
+      summary: Starts a planned one-off run, which begins with its approval request
+      parameters:
+        - { name: Idempotency-Key, in: header, description: The same request with the same key is the same run., schema: { type: string } }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/OneOffRequest" }
+      responses:
+        "202":
+          description: The run was started or joined
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/StartAnswer" }
+        default: { $ref: "#/components/responses/Problem" }
   /api/v1/runs:
     get:
       operationId: listRuns
@@ -2299,3 +2333,32 @@ components:
         needsAttention: { type: boolean }
         message: { type: string }
         messageText: { $ref: "#/components/schemas/Text" }
+    OneOffCall:
+      type: object
+      properties:
+        step: { type: string }
+        title: { type: string }
+        action: { type: string }
+        risk: { type: string }
+        input: { type: object, additionalProperties: true }
+    OneOffPlan:
+      type: object
+      properties:
+        digest: { type: string }
+        reason: { type: string }
+        incident: { type: string }
+        calls: { type: array, items: { $ref: "#/components/schemas/OneOffCall" } }
+        notes: { type: array, items: { $ref: "#/components/schemas/Text" } }
+        plan: { $ref: "#/components/schemas/PlanAnswer" }
+    OneOffRequest:
+      type: object
+      properties:
+        target: { type: string }
+        reason: { type: string }
+        commands: { type: string }
+        steps: { type: string }
+        runner: { type: string }
+        host: { type: string }
+        incident: { type: string }
+        after: { type: string }
+        digest: { type: string }

@@ -25,6 +25,8 @@ import dev.tasuki.protocol.api.GrantRequest;
 import dev.tasuki.protocol.api.IncidentRequest;
 import dev.tasuki.protocol.api.Links;
 import dev.tasuki.protocol.api.LockSummary;
+import dev.tasuki.protocol.api.OneOffPlan;
+import dev.tasuki.protocol.api.OneOffRequest;
 import dev.tasuki.protocol.api.OpenFailure;
 import dev.tasuki.protocol.api.OpenIncidentRequest;
 import dev.tasuki.protocol.api.PlanAnswer;
@@ -101,6 +103,9 @@ final class SchemaNames {
           entry(DelayedStartRequest.class, "DelayedStartRequest"),
           entry(DelayedStart.class, "DelayedStart"),
           entry(PlanAnswer.class, "PlanAnswer"),
+          entry(OneOffRequest.class, "OneOffRequest"),
+          entry(OneOffPlan.class, "OneOffPlan"),
+          entry(OneOffPlan.Call.class, "OneOffCall"),
           entry(StartAnswer.class, "StartAnswer"),
           entry(Links.class, "Links"),
           entry(Target.class, "Target"),

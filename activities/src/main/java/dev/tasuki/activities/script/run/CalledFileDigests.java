@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.script.CalledFiles;
 import dev.tasuki.catalogue.script.ScriptInput;
 import dev.tasuki.runs.binding.Binding;
 import dev.tasuki.runs.binding.BoundPart;
+import dev.tasuki.runs.start.OneOff;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
@@ -98,7 +99,7 @@ final class CalledFileDigests {
   }
 
   private List<BoundPart> own() {
-    return input.unbound().isPresent()
+    return input.unbound().isPresent() || OneOff.is(attempt.call().run().runbook())
         ? List.of()
         : called.paths().stream().map(this::part).toList();
   }

@@ -23,6 +23,9 @@ public final class CrossReferences {
   /** The prefix of an alert integration's name when it is used as a requester. */
   public static final String ALERT = "alert:";
 
+  /** The same for an API client. */
+  public static final String CLIENT = "api:";
+
   private final Problems problems;
   private final Map<Kind, SortedSet<String>> declared = new EnumMap<>(Kind.class);
   private final List<Use> uses = new ArrayList<>();
@@ -39,6 +42,7 @@ public final class CrossReferences {
     GROUP,
     APPROVER,
     ISSUER,
+    CLIENT,
     INTEGRATION;
 
     private Text noun() {
@@ -49,6 +53,7 @@ public final class CrossReferences {
         case MEMBER -> Text.of("noun.member");
         case GROUP, APPROVER -> Text.of("noun.group.people");
         case ISSUER -> Text.of("noun.declared-issuer");
+        case CLIENT -> Text.of("noun.declared-client");
         case INTEGRATION -> Text.of("noun.alerts");
       };
     }
@@ -68,11 +73,17 @@ public final class CrossReferences {
   }
 
   public void declare(Kind kind, String name) {
-    known(kind).add(kind == Kind.INTEGRATION ? ALERT + name : name);
+    known(kind)
+        .add(
+            switch (kind) {
+              case INTEGRATION -> ALERT + name;
+              case CLIENT -> CLIENT + name;
+              case CLUSTER, ACCOUNT, TARGET, MEMBER, GROUP, APPROVER, ISSUER -> name;
+            });
     switch (kind) {
       case CLUSTER, ACCOUNT -> known(Kind.TARGET).add(name);
       case GROUP -> known(Kind.APPROVER).add(name);
-      case TARGET, MEMBER, APPROVER, ISSUER, INTEGRATION -> {}
+      case TARGET, MEMBER, APPROVER, ISSUER, CLIENT, INTEGRATION -> {}
     }
   }
 

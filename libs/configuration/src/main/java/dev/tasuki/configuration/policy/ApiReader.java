@@ -34,6 +34,7 @@ public final class ApiReader {
 
   public static ApiSettings api(Binder in) {
     in.declare("issuers", Kind.ISSUER);
+    in.declare("clients", Kind.CLIENT);
     return new ApiSettings(
         StormsReader.duration(in, "session", Duration.ofMinutes(1))
             .orElse(ApiSettings.NONE.session()),

@@ -1,5 +1,6 @@
 package dev.tasuki.configuration.policy;
 
+import dev.tasuki.configuration.binding.CrossReferences;
 import dev.tasuki.configuration.binding.SortedMaps;
 import dev.tasuki.configuration.secret.SecretReference;
 import java.time.Duration;
@@ -16,7 +17,7 @@ import java.util.TreeMap;
 public record ApiSettings(
     Duration session, SortedMap<String, Issuer> issuers, SortedMap<String, Client> clients) {
   /** The prefix of an API client's name when it is used as a requester. */
-  public static final String CLIENT = "api:";
+  public static final String CLIENT = CrossReferences.CLIENT;
 
   public static final ApiSettings NONE =
       new ApiSettings(Duration.ofHours(8), new TreeMap<>(), new TreeMap<>());

@@ -18,16 +18,18 @@ public record Policy(
     Optional<BreakGlass> breakGlass,
     Optional<ContainFirst> containFirst,
     boolean alertIsRequester,
-    List<StandingRule> standing) {
+    List<StandingRule> standing,
+    List<OneOffRule> oneOff) {
   public Policy {
     standing = List.copyOf(standing);
+    oneOff = List.copyOf(oneOff);
     gates = List.copyOf(gates);
     may = List.copyOf(may);
   }
 
   /** One under which nothing begins without an approval. */
   public Policy(List<GateRule> gates, List<Allowance> may, Optional<BreakGlass> breakGlass) {
-    this(gates, may, breakGlass, Optional.empty(), false, List.of());
+    this(gates, may, breakGlass, Optional.empty(), false, List.of(), List.of());
   }
 
   /** The rule that decides a gate outside incidents; empty if nobody may pass it. */

@@ -58,7 +58,16 @@ public final class PolicyReader {
         in.optional("contain-first", section -> containFirst(section, own)).flatMap(whole -> whole);
     Optional<Boolean> alertIsRequester = in.yaml().bool("alert-is-requester");
     List<StandingRule> standing = in.list("standing", Text.of("subject.rule"), StandingRule::read);
+    List<OneOffRule> oneOff =
+        in.list("one-off", Text.of("subject.rule"), rule -> OneOffRuleReader.rule(rule, own));
+    if (breakGlass.isEmpty() && oneOff.stream().anyMatch(OneOffRule::breakGlass)) {
+      in.refuse(
+          "one-off",
+          Text.of("one-off.rule.no-break-glass"),
+          Text.of("one-off.rule.no-break-glass.hint"));
+    }
     if (may.isEmpty()
+        && oneOff.isEmpty()
         && standing.isEmpty()
         && breakGlass.isEmpty()
         && contain.isEmpty()
@@ -72,7 +81,8 @@ public final class PolicyReader {
         breakGlass,
         contain,
         alertIsRequester.orElse(false),
-        standing);
+        standing,
+        oneOff);
   }
 
   private static Optional<ContainFirst> containFirst(Binder in, OwnActions own) {
@@ -104,7 +114,7 @@ public final class PolicyReader {
   }
 
   /** Only warns, because a broken or missing jar must not keep Tasuki from starting. */
-  private static Optional<String> ofMissingPlugin(YamlNode.Scalar name, Binder in) {
+  static Optional<String> ofMissingPlugin(YamlNode.Scalar name, Binder in) {
     in.yaml()
         .problems()
         .add(

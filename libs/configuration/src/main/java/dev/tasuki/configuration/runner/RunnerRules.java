@@ -1,6 +1,7 @@
 package dev.tasuki.configuration.runner;
 
 import dev.tasuki.catalogue.script.ScriptFolder;
+import dev.tasuki.runs.start.OneOff;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
@@ -38,8 +39,9 @@ public record RunnerRules(Runner runner) {
     return new RunnerRules(runner);
   }
 
+  /** Which runners a one-off run may use is decided by {@code policy.one-off} alone. */
   public void checkRunbook(String id) {
-    if (!runner.runbooks().contains(id)) {
+    if (!OneOff.is(id) && !runner.runbooks().contains(id)) {
       throw refused(Text.of("runner.runbook.unlisted", runner.name(), id));
     }
   }

@@ -4,9 +4,12 @@ import dev.tasuki.configuration.ReadinessSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.Allowance;
 import dev.tasuki.configuration.policy.ApiSettings;
+import dev.tasuki.configuration.policy.OneOffRule;
+import dev.tasuki.configuration.policy.Policy;
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.configuration.targets.Ring;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.start.OneOff;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.parts.UnavailableFix;
 import dev.tasuki.values.error.RunbookError;
@@ -28,6 +31,7 @@ import java.util.stream.Stream;
  */
 public final class Allowances {
   private final Supplier<List<Allowance>> rules;
+  private final Supplier<List<OneOffRule>> oneOff;
   private final Supplier<ApiSettings> api;
   private final Map<String, Ring> rings;
   private final Optional<AllowAdvice> advice;
@@ -38,17 +42,24 @@ public final class Allowances {
   }
 
   public Allowances(List<Allowance> rules, ApiSettings api) {
-    this(() -> rules, () -> api, Map.of(), Optional.empty());
+    this(() -> rules, List::of, () -> api, Map.of(), Optional.empty());
+  }
+
+  /** For members only. */
+  public Allowances(Policy policy) {
+    this(policy::may, policy::oneOff, () -> ApiSettings.NONE, Map.of(), Optional.empty());
   }
 
   private Allowances(
       Supplier<List<Allowance>> rules,
+      Supplier<List<OneOffRule>> oneOff,
       Supplier<ApiSettings> api,
       Map<String, Ring> rings,
       Optional<AllowAdvice> advice) {
     this.advice = advice;
     this.rings = rings;
     this.rules = rules;
+    this.oneOff = oneOff;
     this.api = api;
   }
 
@@ -56,6 +67,7 @@ public final class Allowances {
   public static Allowances of(TasukiConfiguration configuration) {
     return new Allowances(
         () -> configuration.policy().may(),
+        () -> configuration.policy().oneOff(),
         configuration::api,
         configuration.rings(),
         Optional.of(new AllowAdvice(configuration)));
@@ -123,6 +135,15 @@ public final class Allowances {
   }
 
   public boolean may(Person person, Verb verb, String runbook, String target, String environment) {
+    if (OneOff.is(runbook)) {
+      if (oneOffRuleGrants(person, verb, target)) {
+        return true;
+      }
+      // No rule of policy.may lets anybody start one, even if it covers every runbook.
+      if (List.of(Verb.DIAGNOSE, Verb.DRY_RUN, Verb.EXECUTE).contains(verb)) {
+        return false;
+      }
+    }
     if (isClient(person)) {
       return api.get()
           .client(person.name())
@@ -141,6 +162,21 @@ public final class Allowances {
                 && covers(rule, target, environment));
   }
 
+  /** Those who propose or approve one-off runs on a target can see them through. */
+  private boolean oneOffRuleGrants(Person person, Verb verb, String target) {
+    return oneOff.get().stream()
+        .filter(rule -> rule.targets().contains(target))
+        .anyMatch(rule ->
+            switch (verb) {
+              case VIEW -> rule.letsPropose(person) || rule.letsApprove(person);
+              case COMMAND ->
+                  !isClient(person) && (rule.letsPropose(person) || rule.letsApprove(person));
+              case DECIDE -> rule.letsApprove(person);
+              case EXECUTE -> rule.letsPropose(person);
+              case DIAGNOSE, DRY_RUN, RELOAD -> false;
+            });
+  }
+
   public boolean may(Person person, Verb verb, String runbook, Target target) {
     return may(person, verb, runbook, target.name(), target.environment());
   }
@@ -155,6 +191,9 @@ public final class Allowances {
       Person person, String runbook, String target, String environment, String mode) {
     if (isClient(person) || hasRuleFor(Verb.COMMAND)) {
       return may(person, Verb.COMMAND, runbook, target, environment);
+    }
+    if (OneOff.is(runbook)) {
+      return oneOffRuleGrants(person, Verb.COMMAND, target);
     }
     return !person.groups().isEmpty()
         && (may(person, Verb.EXECUTE, runbook, target, environment)

@@ -8,6 +8,7 @@ import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateRequest;
 import dev.tasuki.runs.signed.BreakGlass;
+import dev.tasuki.runs.start.OneOff;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
@@ -55,20 +56,19 @@ public final class GatePolicies {
       }
     }
     int narrowed = 0;
-    // The user of a local run confirms alone, whomever the runbook names.
-    for (String asked :
-        configuration.isLocalRun() ? List.<String>of() : request.runbookApprovers()) {
-      String group = group(meant(asked, request), request);
-      if (rule.each() && groups.contains(group)) {
+    for (List<String> asked : required(request)) {
+      List<String> accepted = asked.stream().filter(groups::contains).toList();
+      if (rule.each() && !accepted.isEmpty()) {
         continue;
       }
-      if (groups.contains(group) && narrowed < rule.number()) {
-        approvals.set(narrowed, List.of(group));
+      if (!accepted.isEmpty() && narrowed < rule.number()) {
+        approvals.set(narrowed, accepted);
         narrowed++;
       } else {
-        approvals.add(List.of(group));
+        approvals.add(asked);
       }
     }
+    boolean oneOff = OneOff.is(request.runbook());
     refuseIfTooFew(request, approvals);
     return new GatePolicy(
         approvals,
@@ -79,10 +79,21 @@ public final class GatePolicies {
         configuration
             .policy()
             .containFirst()
-            .filter(_ -> request.risk() != Risk.IRREVERSIBLE)
+            .filter(_ -> request.risk() != Risk.IRREVERSIBLE && !oneOff)
             .map(first -> first.escalatingTo(behind(List.of(List.of(first.review()))))),
         rule.rolloutLimit(),
-        !configuration.policy().standing().isEmpty());
+        !configuration.policy().standing().isEmpty() && !oneOff);
+  }
+
+  /** The approvals that the gate itself asks for, each with the groups that can give it. */
+  private List<List<String>> required(GateRequest request) {
+    // The user of a local run confirms alone, whomever the runbook names.
+    if (configuration.isLocalRun()) {
+      return List.of();
+    }
+    List<String> groups =
+        request.runbookApprovers().stream().map(it -> group(meant(it, request), request)).toList();
+    return OneOff.is(request.runbook()) ? List.of(groups) : groups.stream().map(List::of).toList();
   }
 
   /** The groups that the approvers escalate to and that are not asked anyway. */
@@ -97,7 +108,11 @@ public final class GatePolicies {
   }
 
   private Optional<BreakGlass> breakGlass(GateRequest request) {
-    return configuration.policy().breakGlass().filter(_ -> request.risk() != Risk.IRREVERSIBLE);
+    return configuration
+        .policy()
+        .breakGlass()
+        .filter(_ -> request.risk() != Risk.IRREVERSIBLE)
+        .filter(_ -> !OneOff.is(request.runbook()) || request.gate().equals(OneOff.BREAKABLE_GATE));
   }
 
   private GateRule rule(GateRequest request) {

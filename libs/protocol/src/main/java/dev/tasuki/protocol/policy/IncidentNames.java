@@ -79,8 +79,7 @@ public final class IncidentNames {
    * replaced by their substitute.
    */
   private SortedMap<String, String> firstPeople(IncidentOpening opening, Instant now) {
-    IncidentRights rights =
-        new IncidentRights(new Allowances(configuration.policy().may()), targets);
+    IncidentRights rights = new IncidentRights(new Allowances(configuration.policy()), targets);
     People people = configuration.people();
     SortedMap<String, String> first = new TreeMap<>();
     LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);

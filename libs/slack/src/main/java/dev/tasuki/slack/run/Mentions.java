@@ -35,7 +35,7 @@ public final class Mentions {
   private final String commander;
 
   public Mentions(People people, Policy policy, InstantSource clock) {
-    this(() -> people, new Allowances(policy.may()), clock, "");
+    this(() -> people, new Allowances(policy), clock, "");
   }
 
   /** By the members and the policy that are in force at each call. */

@@ -80,6 +80,7 @@ final class Bundles {
           "journal",
           "kubeconfig",
           "oncall",
+          "one-off-runs",
           "phrases",
           "pinned",
           "plugin-code",

@@ -94,7 +94,7 @@ final class ReadsTogether {
 
   private boolean quick(Node node) {
     return node.step instanceof Step.Action action
-        && !run.tree.changes(node)
+        && !run.tree.approvable(node)
         && !run.tree.detached(node)
         && !node.task()
         && action.until().isEmpty()

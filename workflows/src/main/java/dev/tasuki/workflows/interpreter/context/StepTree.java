@@ -23,6 +23,7 @@ import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.OneOff;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
@@ -212,9 +213,18 @@ public final class StepTree {
     return detached(node) && !declared(node);
   }
 
-  /** Whether a gate around the step covers it: it changes something, or runs a team's code. */
+  /**
+   * Whether a gate around the step covers it: it changes something, runs a team's code, or is any
+   * action of a one-off run.
+   */
   public boolean approvable(Node node) {
-    return changes(node) || (detached(node) && node.role != Node.Role.GUARD);
+    return changes(node)
+        || (detached(node) && node.role != Node.Role.GUARD)
+        || (node.step instanceof Step.Action && isOneOff());
+  }
+
+  public boolean isOneOff() {
+    return OneOff.is(runbook.definition().id());
   }
 
   /** Whether the step has a lasting effect. */

@@ -34,6 +34,9 @@ final class HeldInputs {
     if (node.aside() || !(node.step instanceof Step.Action)) {
       return Optional.of(Text.of("retry.not-body-action"));
     }
+    if (run.tree.isOneOff()) {
+      return Optional.of(Text.of("one-off.inputs-fixed"));
+    }
     if (node.preview().isPresent() || PreviewLinks.changeOf(node.placed).isPresent()) {
       return Optional.of(Text.of("retry.previewed"));
     }
