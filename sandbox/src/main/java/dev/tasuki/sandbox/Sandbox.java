@@ -319,12 +319,21 @@ public final class Sandbox implements AutoCloseable {
     return folder.secretFile("kubeconfig");
   }
 
-  /** How a person reaches the cluster with kubectl; absent where it is a fake. */
+  /**
+   * How a person reaches the cluster with kubectl; absent for the fake, which brings no kubectl.
+   */
   public Optional<UserKubectl> kubectl() {
     return kubernetes
         .forPeople(StateFolder.CLUSTER)
         .map(access ->
             new UserKubectl(access.kubectl(), folder.kubeconfigForPeople(access.kubeconfig())));
+  }
+
+  /** A kubeconfig for a user's own kubectl, which may edit it without disturbing the worker. */
+  public Path usersKubeconfig() {
+    return kubectl()
+        .map(UserKubectl::kubeconfig)
+        .orElseGet(() -> folder.kubeconfigForPeople(kubernetes.kubeconfig(StateFolder.CLUSTER)));
   }
 
   /** Without a slash at the end. */

@@ -69,6 +69,10 @@ final class UpSession {
             "  export TASUKI_TOKEN=$(cat "
                 + StartCommandLine.quoted(sandbox.tokenFile(DemoPerson.TARO).toString())
                 + ")");
+    screen
+        .out()
+        .println(
+            "  export KUBECONFIG=" + StartCommandLine.quoted(sandbox.usersKubeconfig().toString()));
     screen.line("");
     String nodes =
         sandbox.kubernetes().nodes().stream()
@@ -76,11 +80,9 @@ final class UpSession {
             .collect(Collectors.joining(", "));
     screen.line(
         Text.of("demo.up.next", sandbox.clusterName(), nodes, DemoPerson.HANAKO).in(language));
-    screen
-        .out()
-        .println(
-            "  ./tasuki diagnose shop --kubeconfig "
-                + StartCommandLine.quoted(sandbox.kubeconfig().toString()));
+    screen.out().println("  ./tasuki diagnose shop");
+    screen.line(Text.of("demo.up.kubectl").in(language));
+    screen.out().println("  kubectl -n shop get deployments,pods");
     screen.line("");
     screen.line(Text.of("demo.keep").in(language));
   }

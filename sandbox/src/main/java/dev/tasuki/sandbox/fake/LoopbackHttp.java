@@ -7,6 +7,7 @@ import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -83,15 +84,29 @@ public final class LoopbackHttp implements AutoCloseable {
    * An answer.
    *
    * @param headers more than the content type and the length
+   * @param sequel writes the body in place of {@code body}, for as long as it likes
    */
   public record Response(
-      int status, String contentType, Content body, SortedMap<String, String> headers) {
+      int status,
+      String contentType,
+      Content body,
+      SortedMap<String, String> headers,
+      Optional<Sequel> sequel) {
+    public Response(
+        int status, String contentType, Content body, SortedMap<String, String> headers) {
+      this(status, contentType, body, headers, Optional.empty());
+    }
+
     public Response(int status, String contentType, Content body) {
       this(status, contentType, body, new TreeMap<>());
     }
 
     public static Response json(int status, Object body) {
       return new Response(status, "application/json; charset=utf-8", Content.of(Json.write(body)));
+    }
+
+    public static Response streamed(String contentType, Sequel sequel) {
+      return new Response(200, contentType, Content.of(""), new TreeMap<>(), Optional.of(sequel));
     }
 
     public static Response text(int status, String body) {
@@ -101,12 +116,18 @@ public final class LoopbackHttp implements AutoCloseable {
     public Response with(String header, String value) {
       SortedMap<String, String> more = new TreeMap<>(headers);
       more.put(header, value);
-      return new Response(status, contentType, body, more);
+      return new Response(status, contentType, body, more, sequel);
     }
 
     public boolean ok() {
       return status / 100 == 2;
     }
+  }
+
+  /** A body that is sent piece by piece. */
+  @FunctionalInterface
+  public interface Sequel {
+    void writeTo(OutputStream out) throws IOException, InterruptedException;
   }
 
   /** Answers requests; an empty answer cuts the connection. */
@@ -176,9 +197,16 @@ public final class LoopbackHttp implements AutoCloseable {
     }
   }
 
-  private static void send(HttpExchange exchange, Response response) throws IOException {
+  private static void send(HttpExchange exchange, Response response)
+      throws IOException, InterruptedException {
     exchange.getResponseHeaders().set("Content-Type", response.contentType());
     response.headers().forEach(exchange.getResponseHeaders()::set);
+    if (response.sequel().isPresent()) {
+      exchange.sendResponseHeaders(response.status(), 0);
+      exchange.getResponseBody().flush();
+      response.sequel().get().writeTo(exchange.getResponseBody());
+      return;
+    }
     if (response.body().isEmpty() || exchange.getRequestMethod().equals("HEAD")) {
       exchange.sendResponseHeaders(response.status(), -1);
       return;

@@ -29,6 +29,10 @@ final class ApiStatus extends RuntimeException {
     return of(404, "NotFound", path.resource().plural() + " \"" + path.name() + "\" not found");
   }
 
+  static ApiStatus noResource() {
+    return of(404, "NotFound", "the server could not find the requested resource");
+  }
+
   static ApiStatus conflict(ResourcePath path, String why) {
     return of(
         409,

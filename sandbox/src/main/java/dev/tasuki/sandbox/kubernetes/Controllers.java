@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -13,16 +12,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * What happens by itself in a cluster, from the live state each time: terminating pods end,
- * controllers make new ones, the scheduler places them on nodes that are Ready and not cordoned,
- * and budgets follow.
+ * Deployments roll out, controllers make and end pods, the scheduler places them on nodes that are
+ * Ready and not cordoned, and budgets follow.
  */
 final class Controllers {
   private final ObjectStore store;
   private final DisruptionController budgets;
+  private final DeploymentController deployments;
   private final Duration grace;
   private final Duration start;
 
@@ -41,6 +42,7 @@ final class Controllers {
   Controllers(ObjectStore store, DisruptionController budgets, Duration grace, Duration start) {
     this.store = store;
     this.budgets = budgets;
+    this.deployments = new DeploymentController(store);
     this.grace = grace;
     this.start = start;
   }
@@ -55,6 +57,15 @@ final class Controllers {
     budgets.recompute();
   }
 
+  /** Deletes an object that is no pod, with the ReplicaSets and pods that it owns. */
+  void delete(Resource resource, ObjectNode object) {
+    store.remove(resource, Fields.key(object, resource));
+    store
+        .all(Resource.REPLICA_SETS, set -> Fields.ownedBy(set, Fields.uid(object)))
+        .forEach(set -> delete(Resource.REPLICA_SETS, set));
+    active(object).forEach(this::terminate);
+  }
+
   /**
    * Takes every step that is due; where nothing has changed and nothing falls due, there is none.
    */
@@ -66,11 +77,13 @@ final class Controllers {
     }
     settled = version;
     end();
+    deployments.roll();
     replace();
     daemons();
     place();
     ready();
     report();
+    deployments.report();
     budgets.recompute();
   }
 
@@ -82,7 +95,7 @@ final class Controllers {
           if (condition.path("type").asText().equals("Ready")) {
             ((ObjectNode) condition)
                 .put("status", "False")
-                .put("lastTransitionTime", store.now().truncatedTo(ChronoUnit.SECONDS).toString());
+                .put("lastTransitionTime", store.timestamp());
           }
         }
         store.put(Resource.PODS, pod);
@@ -139,19 +152,25 @@ final class Controllers {
 
   private void replace() {
     for (ObjectNode set : store.all(Resource.REPLICA_SETS)) {
-      long active =
-          pods(set).filter(pod -> !Fields.terminating(pod) && !Fields.finished(pod)).count();
-      for (long i = active; i < set.at("/spec/replicas").asInt(); i++) {
+      List<ObjectNode> active = active(set);
+      for (int i = active.size(); i < Fields.replicas(set); i++) {
         make(set, Fields.name(set) + "-" + suffix(), "");
       }
+      active.stream().skip(Fields.replicas(set)).forEach(this::terminate);
     }
     for (ObjectNode set : store.all(Resource.STATEFUL_SETS)) {
-      for (int i = 0; i < set.at("/spec/replicas").asInt(); i++) {
-        String name = Fields.name(set) + "-" + i;
+      List<String> names =
+          IntStream.range(0, Fields.replicas(set))
+              .mapToObj(i -> Fields.name(set) + "-" + i)
+              .toList();
+      for (String name : names) {
         if (store.find(Resource.PODS, Fields.namespace(set) + "/" + name).isEmpty()) {
           make(set, name, "");
         }
       }
+      active(set).stream()
+          .filter(pod -> !names.contains(Fields.name(pod)))
+          .forEach(this::terminate);
     }
   }
 
@@ -168,6 +187,17 @@ final class Controllers {
   private Stream<ObjectNode> pods(ObjectNode owner) {
     String uid = Fields.uid(owner);
     return store.view(Resource.PODS).filter(pod -> Fields.ownedBy(pod, uid));
+  }
+
+  /** Copies of the pods that count as replicas, with those last that would be ended first. */
+  private List<ObjectNode> active(ObjectNode owner) {
+    return pods(owner)
+        .filter(pod -> !Fields.terminating(pod) && !Fields.finished(pod))
+        .sorted(
+            Comparator.comparing((ObjectNode pod) -> !Fields.condition(pod, "Ready"))
+                .thenComparing(pod -> pod.at("/metadata/creationTimestamp").asText()))
+        .map(ObjectNode::deepCopy)
+        .toList();
   }
 
   private void make(ObjectNode owner, String name, String node) {

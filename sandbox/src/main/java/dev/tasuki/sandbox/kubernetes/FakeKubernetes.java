@@ -50,6 +50,7 @@ public final class FakeKubernetes implements KubernetesCluster {
     DisruptionController budgets = new DisruptionController(store);
     controllers = new Controllers(store, budgets, GRACE, START);
     api = new KubernetesApi(store, new EvictionEndpoint(store, budgets, controllers), controllers);
+    ensureNamespace("default");
     http = LoopbackHttp.start(port, this::answer);
     var _ =
         ticker.scheduleWithFixedDelay(
@@ -96,6 +97,11 @@ public final class FakeKubernetes implements KubernetesCluster {
   @Override
   public void addNode(ObjectNode node) {
     add(Resource.NODES, node);
+  }
+
+  /** Adds a Deployment, which rolls out by itself. */
+  public void addDeployment(ObjectNode deployment) {
+    add(Resource.DEPLOYMENTS, deployment.deepCopy());
   }
 
   @Override
@@ -211,16 +217,11 @@ public final class FakeKubernetes implements KubernetesCluster {
   private void add(Resource resource, ObjectNode object) {
     locked(() -> {
       String namespace = object.at("/metadata/namespace").asText();
-      if (!namespace.isEmpty() && store.find(Resource.NAMESPACES, namespace).isEmpty()) {
-        store.create(
-            Resource.NAMESPACES,
-            Json.mapper()
-                .valueToTree(
-                    Manifests.named(
-                        "v1",
-                        "Namespace",
-                        namespace,
-                        Map.of("status", Map.of("phase", "Active")))));
+      if (!namespace.isEmpty()) {
+        ensureNamespace(namespace);
+      }
+      if (Resource.WORKLOADS.contains(resource)) {
+        WorkloadDefaults.fill(resource, object);
       }
       ObjectNode stored = store.create(resource, object);
       controllers.tick();
@@ -228,12 +229,29 @@ public final class FakeKubernetes implements KubernetesCluster {
     });
   }
 
+  private void ensureNamespace(String name) {
+    if (store.find(Resource.NAMESPACES, name).isEmpty()) {
+      Map<String, ?> active = Map.of("status", Map.of("phase", "Active"));
+      store.create(
+          Resource.NAMESPACES,
+          Json.mapper().valueToTree(Manifests.named("v1", "Namespace", name, active)));
+    }
+  }
+
   private Optional<LoopbackHttp.Response> answer(LoopbackHttp.Request request)
       throws InterruptedException {
-    if (request.path().equals("/version")) {
-      ObjectNode version = Json.mapper().createObjectNode();
-      version.put("major", "1").put("minor", "35").put("gitVersion", "v1.35.4");
-      return Optional.of(response(200, version));
+    try {
+      return route(request);
+    } catch (ApiStatus refusal) {
+      return Optional.of(response(refusal.code(), refusal.body()));
+    }
+  }
+
+  private Optional<LoopbackHttp.Response> route(LoopbackHttp.Request request)
+      throws InterruptedException {
+    Optional<Object> document = Discovery.at(request.path());
+    if (document.isPresent()) {
+      return Optional.of(response(200, document.get()));
     }
     if (List.of("/readyz", "/livez").contains(request.path())) {
       return Optional.of(LoopbackHttp.Response.text(200, "ok"));
@@ -242,13 +260,11 @@ public final class FakeKubernetes implements KubernetesCluster {
     if (review.isPresent()) {
       return Optional.of(response(201, review.get()));
     }
-    Optional<ResourcePath> parsed = ResourcePath.parse(request.path());
-    if (parsed.isEmpty()) {
-      ApiStatus none =
-          ApiStatus.of(404, "NotFound", "the server could not find the requested resource");
-      return Optional.of(response(none.code(), none.body()));
+    ResourcePath path = ResourcePath.parse(request.path()).orElseThrow(ApiStatus::noResource);
+    if (Watch.isAskedBy(request)) {
+      Watch watch = locked(() -> new Watch(store, lock, path, request));
+      return Optional.of(LoopbackHttp.Response.streamed("application/json", watch));
     }
-    ResourcePath path = parsed.get();
     KubernetesRequest asked = KubernetesRequest.of(request);
     if (!barriers.pass(asked, Moment.BEFORE_EFFECT)) {
       return Optional.empty();
@@ -287,7 +303,7 @@ public final class FakeKubernetes implements KubernetesCluster {
     effects.add(new ChangingRequest(effect, outcome.status(), outcome.changed(), Instant.now()));
   }
 
-  private static LoopbackHttp.Response response(int status, ObjectNode body) {
+  private static LoopbackHttp.Response response(int status, Object body) {
     return new LoopbackHttp.Response(status, "application/json", Content.of(Json.write(body)));
   }
 

@@ -27,6 +27,10 @@ final class Fields {
     return resource.namespaced() ? namespace(object) + "/" + name(object) : name(object);
   }
 
+  static int replicas(JsonNode workload) {
+    return workload.at("/spec/replicas").asInt();
+  }
+
   static boolean terminating(JsonNode object) {
     return object.at("/metadata").has("deletionTimestamp");
   }

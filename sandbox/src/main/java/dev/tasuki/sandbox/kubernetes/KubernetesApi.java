@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.values.json.Json;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -40,43 +41,82 @@ final class KubernetesApi {
   Outcome answer(ResourcePath path, LoopbackHttp.Request request) {
     SortedMap<String, String> query = request.parameters();
     boolean dryRun = query.containsKey("dryRun");
+    if (path.subresource().matches("exec|attach|portforward|proxy")) {
+      throw ApiStatus.of(400, "BadRequest", "no container runs in this fake cluster");
+    }
+    if (path.subresource().equals("scale")) {
+      return scale(path, request);
+    }
     return switch (request.method()) {
-      case "GET" -> path.name().isEmpty() ? list(path, query) : Outcome.unchanged(200, find(path));
+      case "GET" ->
+          Outcome.unchanged(
+              200,
+              Tables.asAsked(
+                  request,
+                  path.resource(),
+                  path.name().isEmpty() ? list(path, query) : find(path)));
       case "POST" ->
           path.subresource().equals("eviction") && path.resource().equals(Resource.PODS)
               ? evict(path, request, dryRun)
               : create(path, request, dryRun);
-      case "PUT" -> {
+      case "PUT", "PATCH" -> {
         ObjectNode before = find(path);
-        yield change(path, before, Patches.object(request.body()), dryRun);
+        yield change(path, before, written(before, request), request);
       }
-      case "PATCH" -> {
-        ObjectNode before = find(path);
-        ObjectNode after = Patches.apply(before, request.header("content-type"), request.body());
-        yield change(path, before, after, dryRun);
-      }
-      case "DELETE" -> delete(path, request, dryRun);
-      default ->
-          throw ApiStatus.of(405, "MethodNotAllowed", "the server does not allow this method");
+      case "DELETE" -> delete(path, request);
+      default -> throw methodNotAllowed();
     };
+  }
+
+  private static ApiStatus methodNotAllowed() {
+    return ApiStatus.of(405, "MethodNotAllowed", "the server does not allow this method");
+  }
+
+  /** What a PUT or a PATCH makes of an object. */
+  private static ObjectNode written(ObjectNode before, LoopbackHttp.Request request) {
+    return switch (request.method()) {
+      case "PUT" -> Patches.object(request.body());
+      case "PATCH" -> Patches.apply(before, request.header("content-type"), request.body());
+      default -> throw methodNotAllowed();
+    };
+  }
+
+  private Outcome scale(ResourcePath path, LoopbackHttp.Request request) {
+    ObjectNode before = find(path);
+    if (!Scales.OF.contains(path.resource())) {
+      throw ApiStatus.noResource();
+    }
+    if (request.method().equals("GET")) {
+      return Outcome.unchanged(200, Scales.of(before));
+    }
+    ObjectNode after = Scales.applied(written(Scales.of(before), request), before);
+    Outcome whole = change(path, before, after, request);
+    return new Outcome(200, Scales.of(whole.body()), whole.uid(), whole.changed(), whole.change());
+  }
+
+  /** Completes a workload, or refuses it. Objects of other kinds are stored as they are sent. */
+  private void admit(
+      ResourcePath path,
+      Optional<ObjectNode> before,
+      ObjectNode object,
+      LoopbackHttp.Request request) {
+    if (!Resource.WORKLOADS.contains(path.resource())) {
+      return;
+    }
+    find(new ResourcePath(Resource.NAMESPACES, "", path.namespace(), ""));
+    WorkloadRules rules = new WorkloadRules(path.resource(), object);
+    rules.dropUnknownFields("Strict".equals(request.parameters().get("fieldValidation")));
+    WorkloadDefaults.fill(path.resource(), object);
+    rules.check(before);
   }
 
   private ObjectNode find(ResourcePath path) {
     return store.find(path.resource(), path.key()).orElseThrow(() -> ApiStatus.notFound(path));
   }
 
-  private Outcome list(ResourcePath path, SortedMap<String, String> query) {
-    if (query.getOrDefault("watch", "").matches("1|true")) {
-      throw ApiStatus.of(
-          405, "MethodNotAllowed", "this fake API server does not support watches; list again");
-    }
+  private ObjectNode list(ResourcePath path, SortedMap<String, String> query) {
     List<ObjectNode> fitting =
-        store.all(
-            path.resource(),
-            each ->
-                (path.namespace().isEmpty() || Fields.namespace(each).equals(path.namespace()))
-                    && Selectors.labels(query.getOrDefault("labelSelector", ""), each)
-                    && Selectors.fields(query.getOrDefault("fieldSelector", ""), each));
+        store.all(path.resource(), each -> Selectors.fits(path, query, each));
     String after = query.getOrDefault("continue", "");
     List<ObjectNode> rest =
         fitting.stream()
@@ -95,7 +135,7 @@ final class KubernetesApi {
       meta.put("remainingItemCount", rest.size() - limit);
     }
     body.putArray("items").addAll(page);
-    return Outcome.unchanged(200, body);
+    return body;
   }
 
   private Outcome evict(ResourcePath path, LoopbackHttp.Request request, boolean dryRun) {
@@ -111,6 +151,7 @@ final class KubernetesApi {
     if (path.resource().namespaced()) {
       Fields.meta(object).put("namespace", path.namespace());
     }
+    admit(path, Optional.empty(), object, request);
     String key = Fields.key(object, path.resource());
     if (store.find(path.resource(), key).isPresent()) {
       throw ApiStatus.of(
@@ -125,7 +166,8 @@ final class KubernetesApi {
     return new Outcome(201, created, Fields.uid(created), true, "");
   }
 
-  private Outcome change(ResourcePath path, ObjectNode before, ObjectNode after, boolean dryRun) {
+  private Outcome change(
+      ResourcePath path, ObjectNode before, ObjectNode after, LoopbackHttp.Request request) {
     JsonNode meta = after.path("metadata");
     String uid = Fields.uid(before);
     if (!meta.path("uid").asText(uid).equals(uid)) {
@@ -146,24 +188,29 @@ final class KubernetesApi {
     ObjectNode next = after.deepCopy();
     Fields.meta(next).put("uid", uid);
     Fields.meta(next).put("resourceVersion", version);
+    Fields.meta(next)
+        .setAll(Fields.meta(before).deepCopy().retain("name", "namespace", "creationTimestamp"));
+    admit(path, Optional.of(before), next, request);
     String difference = Patches.difference(before, next);
-    if (difference.isEmpty() || dryRun) {
+    if (difference.isEmpty() || request.parameters().containsKey("dryRun")) {
       return Outcome.unchanged(200, difference.isEmpty() ? before : next);
     }
     return new Outcome(200, store.put(path.resource(), next), uid, true, difference);
   }
 
-  private Outcome delete(ResourcePath path, LoopbackHttp.Request request, boolean dryRun) {
+  private Outcome delete(ResourcePath path, LoopbackHttp.Request request) {
     ObjectNode object = find(path);
-    if (!request.body().isEmpty()) {
-      EvictionEndpoint.precondition(
-          path, object, Patches.object(request.body()).path("preconditions"));
-    }
+    ObjectNode options =
+        request.body().isEmpty() ? object.objectNode() : Patches.object(request.body());
+    EvictionEndpoint.precondition(path, object, options.path("preconditions"));
+    boolean dryRun = KubernetesRequest.of(request).rehearsal();
     boolean already = Fields.terminating(object);
     if (!dryRun && path.resource().equals(Resource.PODS) && !already) {
       controllers.terminate(object);
-    } else if (!dryRun && !already) {
+    } else if (!dryRun && !already && options.path("propagationPolicy").asText().equals("Orphan")) {
       store.remove(path.resource(), path.key());
+    } else if (!dryRun && !already) {
+      controllers.delete(path.resource(), object);
     }
     return new Outcome(200, ApiStatus.success(200), Fields.uid(object), !dryRun && !already, "");
   }

@@ -57,6 +57,18 @@ public final class Manifests {
     return set(namespace, name, replicas);
   }
 
+  /** A Deployment whose one container has its name. */
+  public static ObjectNode deployment(String namespace, String name, int replicas) {
+    ObjectNode deployment = set(namespace, name, replicas);
+    Fields.meta(deployment).putObject("labels").put("app", name);
+    deployment
+        .withArray("/spec/template/spec/containers")
+        .addObject()
+        .put("name", name)
+        .put("image", "registry.example/" + name + ":1");
+    return deployment;
+  }
+
   /** A StatefulSet: its pods come back under their old names. */
   public static ObjectNode statefulSet(String namespace, String name, int replicas) {
     return set(namespace, name, replicas);
@@ -106,8 +118,20 @@ public final class Manifests {
 
   /** A pod as its controller makes it: on no node yet. */
   static ObjectNode podOf(ObjectNode owner, String name) {
-    ObjectNode pod = named(Fields.namespace(owner), name);
-    ObjectNode meta = Fields.meta(pod);
+    ObjectNode pod = ownedBy(owner, name);
+    ObjectNode template = withContainer(owner).withObject("/spec/template");
+    Fields.meta(pod).setAll(Fields.meta(template).retain("annotations"));
+    pod.putObject("spec")
+        .put("terminationGracePeriodSeconds", 30)
+        .setAll(template.withObject("/spec"));
+    RecordedStatus.named("pod/pending").giveTo(pod);
+    return pod;
+  }
+
+  /** The metadata of an object that a controller makes from its template. */
+  static ObjectNode ownedBy(ObjectNode owner, String name) {
+    ObjectNode object = named(Fields.namespace(owner), name);
+    ObjectNode meta = Fields.meta(object);
     meta.set("labels", owner.at("/spec/template/metadata/labels").deepCopy());
     meta.putArray("ownerReferences")
         .addObject()
@@ -117,14 +141,7 @@ public final class Manifests {
         .put("uid", Fields.uid(owner))
         .put("controller", true)
         .put("blockOwnerDeletion", true);
-    pod.putObject("spec")
-        .put("terminationGracePeriodSeconds", 30)
-        .putArray("containers")
-        .addObject()
-        .put("name", "main")
-        .put("image", "registry.example/" + Fields.name(owner) + ":1");
-    RecordedStatus.named("pod/pending").giveTo(pod);
-    return pod;
+    return object;
   }
 
   static void running(ObjectNode pod) {

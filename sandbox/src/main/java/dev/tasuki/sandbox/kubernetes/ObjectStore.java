@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -17,9 +19,18 @@ import java.util.stream.Stream;
  * changes an object stores it again.
  */
 final class ObjectStore {
+  private static final int REMEMBERED = 1000;
+
+  private final Deque<Change> changes = new ArrayDeque<>();
   private final TreeMap<String, TreeMap<String, ObjectNode>> objects = new TreeMap<>();
   private final InstantSource clock;
   private long version = 1000;
+
+  /** The oldest version after which all changes are remembered. */
+  private long remembered = version;
+
+  /** An event of a watch. Its object must not be changed. */
+  record Change(long version, String type, Resource resource, ObjectNode object) {}
 
   ObjectStore(InstantSource clock) {
     this.clock = clock;
@@ -27,6 +38,11 @@ final class ObjectStore {
 
   Instant now() {
     return clock.instant();
+  }
+
+  /** The time as objects hold it. */
+  String timestamp() {
+    return now().truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
   long version() {
@@ -60,7 +76,7 @@ final class ObjectStore {
     stored.put("kind", resource.kind());
     ObjectNode meta = Fields.meta(stored);
     meta.put("uid", UUID.randomUUID().toString());
-    meta.put("creationTimestamp", now().truncatedTo(ChronoUnit.SECONDS).toString());
+    meta.put("creationTimestamp", timestamp());
     return put(resource, stored);
   }
 
@@ -71,8 +87,42 @@ final class ObjectStore {
     if (resource.group().equals("apps")) {
       Fields.meta(stored).put("generation", generation(resource, stored));
     }
-    of(resource).put(Fields.key(stored, resource), stored);
+    boolean added = of(resource).put(Fields.key(stored, resource), stored) == null;
+    remember(new Change(version, added ? "ADDED" : "MODIFIED", resource, stored));
     return stored.deepCopy();
+  }
+
+  /** Stores a copy of an object that was read, unless it is still the same. */
+  void update(Resource resource, ObjectNode object) {
+    if (!object.equals(of(resource).get(Fields.key(object, resource)))) {
+      put(resource, object);
+    }
+  }
+
+  private void remember(Change change) {
+    changes.add(change);
+    if (changes.size() > REMEMBERED) {
+      remembered = changes.remove().version();
+    }
+  }
+
+  /** The present objects, as a watch without a version begins. */
+  List<Change> asAdded(Resource resource) {
+    return view(resource).map(object -> new Change(version, "ADDED", resource, object)).toList();
+  }
+
+  /**
+   * The changes after a version.
+   *
+   * @throws ApiStatus 410 if some of them are forgotten
+   */
+  List<Change> since(Resource resource, long from) {
+    if (from < remembered) {
+      throw ApiStatus.of(410, "Expired", "too old resource version: " + from);
+    }
+    return changes.stream()
+        .filter(change -> change.version() > from && change.resource().equals(resource))
+        .toList();
   }
 
   /** It begins at 1, and grows with each change of the spec. */
@@ -95,11 +145,16 @@ final class ObjectStore {
       of(resource).put(Fields.key(object, resource), object.deepCopy());
       version = Math.max(version, object.at("/metadata/resourceVersion").asLong());
     }
-    version++;
+    remembered = ++version;
   }
 
   void remove(Resource resource, String key) {
     version++;
+    find(resource, key)
+        .ifPresent(last -> {
+          Fields.meta(last).put("resourceVersion", Long.toString(version));
+          remember(new Change(version, "DELETED", resource, last));
+        });
     of(resource).remove(key);
   }
 

@@ -20,6 +20,13 @@ final class Patches {
   private Patches() {}
 
   static ObjectNode object(Content body) {
+    if (body.text().startsWith("k8s\0")) {
+      throw ApiStatus.of(
+          415,
+          "UnsupportedMediaType",
+          "this fake API server does not read protobuf; to create an object, add"
+              + " \"--dry-run=client -o yaml | kubectl apply -f -\"");
+    }
     if (parse(body) instanceof ObjectNode object) {
       return object;
     }
@@ -91,6 +98,9 @@ final class Patches {
   }
 
   private static void merge(ObjectNode into, ObjectNode patch, boolean strategic) {
+    if (strategic && patch.has("$retainKeys")) {
+      into.retain(patch.get("$retainKeys").valueStream().map(JsonNode::asText).toList());
+    }
     patch
         .properties()
         .forEach(field -> {
@@ -106,8 +116,8 @@ final class Patches {
           } else if (strategic
               && value instanceof ArrayNode items
               && into.get(field.getKey()) instanceof ArrayNode present
-              && !mergeKey(field.getKey()).isEmpty()) {
-            mergeList(present, items, mergeKey(field.getKey()));
+              && !mergeKey(field.getKey(), present).isEmpty()) {
+            mergeList(present, items, mergeKey(field.getKey(), present));
           } else if (!field.getKey().startsWith("$")) {
             into.set(field.getKey(), value.deepCopy());
           }
@@ -115,13 +125,15 @@ final class Patches {
   }
 
   /**
-   * The field that identifies a list item in a merge. Covers only the lists that runbooks change.
+   * The field that identifies a list item in a merge. Covers only the lists that are often changed.
    */
-  private static String mergeKey(String list) {
+  private static String mergeKey(String list, ArrayNode items) {
     return switch (list) {
       case "conditions", "addresses" -> "type";
       case "taints" -> "key";
-      case "containers", "volumes", "env" -> "name";
+      case "containers", "initContainers", "volumes", "env" -> "name";
+      case "volumeMounts" -> "mountPath";
+      case "ports" -> items.path(0).has("containerPort") ? "containerPort" : "port";
       case "ownerReferences" -> "uid";
       default -> "";
     };

@@ -9,11 +9,15 @@ record Resource(String group, String version, String plural, String kind, boolea
   static final Resource PODS = new Resource("", "v1", "pods", "Pod", true);
   static final Resource BUDGETS =
       new Resource("policy", "v1", "poddisruptionbudgets", "PodDisruptionBudget", true);
+  static final Resource DEPLOYMENTS = new Resource("apps", "v1", "deployments", "Deployment", true);
   static final Resource REPLICA_SETS =
       new Resource("apps", "v1", "replicasets", "ReplicaSet", true);
   static final Resource DAEMON_SETS = new Resource("apps", "v1", "daemonsets", "DaemonSet", true);
   static final Resource STATEFUL_SETS =
       new Resource("apps", "v1", "statefulsets", "StatefulSet", true);
+
+  static final List<Resource> WORKLOADS =
+      List.of(DEPLOYMENTS, REPLICA_SETS, STATEFUL_SETS, DAEMON_SETS);
 
   static final List<Resource> ALL =
       List.of(
@@ -29,7 +33,7 @@ record Resource(String group, String version, String plural, String kind, boolea
           new Resource("", "v1", "services", "Service", true),
           new Resource("", "v1", "persistentvolumeclaims", "PersistentVolumeClaim", true),
           new Resource("", "v1", "replicationcontrollers", "ReplicationController", true),
-          new Resource("apps", "v1", "deployments", "Deployment", true),
+          DEPLOYMENTS,
           new Resource("batch", "v1", "jobs", "Job", true),
           new Resource("", "v1", "limitranges", "LimitRange", true),
           new Resource("", "v1", "resourcequotas", "ResourceQuota", true),

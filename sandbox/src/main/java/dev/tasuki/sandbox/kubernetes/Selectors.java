@@ -16,14 +16,21 @@ final class Selectors {
 
   private Selectors() {}
 
+  /** Whether a request for a collection selects an object. */
+  static boolean fits(ResourcePath path, Map<String, String> query, JsonNode object) {
+    return (path.namespace().isEmpty() || Fields.namespace(object).equals(path.namespace()))
+        && labels(query.getOrDefault("labelSelector", ""), object)
+        && fields(query.getOrDefault("fieldSelector", ""), object);
+  }
+
   /** Whether an object fits {@code labelSelector} of a query; an empty one fits all. */
-  static boolean labels(String selector, JsonNode object) {
+  private static boolean labels(String selector, JsonNode object) {
     JsonNode labels = object.at("/metadata/labels");
     return terms(selector).stream().allMatch(term -> label(term, labels));
   }
 
   /** Whether an object fits {@code fieldSelector} of a query; an empty one fits all. */
-  static boolean fields(String selector, JsonNode object) {
+  private static boolean fields(String selector, JsonNode object) {
     return terms(selector).stream().allMatch(term -> field(term, object));
   }
 

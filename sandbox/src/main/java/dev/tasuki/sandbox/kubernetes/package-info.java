@@ -1,10 +1,10 @@
 /**
- * A fake Kubernetes API, sufficient to inspect and drain nodes. It has in-memory resources,
- * patches, preconditions, evictions that respect disruption budgets, and a small controller that
- * terminates, replaces and schedules pods.
+ * A fake Kubernetes API, sufficient to drain nodes and to roll out Deployments, with Tasuki or with
+ * kubectl. It has in-memory resources, patches, preconditions, watches, evictions that respect
+ * disruption budgets, and small controllers that terminate, replace and schedule pods.
  *
- * <p>Start at {@link dev.tasuki.sandbox.kubernetes.FakeKubernetes}. It is not conformant: requests
- * that the shipped actions do not use get a 404 or 405 Status.
+ * <p>Start at {@link dev.tasuki.sandbox.kubernetes.FakeKubernetes}. It is not conformant: it
+ * validates only workloads, and refuses protobuf and server-side apply.
  */
 @NullMarked
 package dev.tasuki.sandbox.kubernetes;

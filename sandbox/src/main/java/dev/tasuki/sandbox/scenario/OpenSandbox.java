@@ -6,6 +6,8 @@ import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.SandboxOptions.Cluster;
+import dev.tasuki.sandbox.kubernetes.FakeKubernetes;
+import dev.tasuki.sandbox.kubernetes.Manifests;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -56,6 +58,10 @@ public final class OpenSandbox implements AutoCloseable {
     this.scenarios = new ScenarioSandbox(Sandbox::prepare, options, false, false);
     sandbox().reloadRunbooks();
     sandbox().aws().play(NodeOutage.QUIET_AWS);
+    // On the other clusters, shop/web is a Deployment, and scenarios bring their own shop/api.
+    if (sandbox().kubernetes() instanceof FakeKubernetes fake) {
+      fake.addDeployment(Manifests.deployment("shop", "api", 3));
+    }
   }
 
   public Sandbox sandbox() {
