@@ -37,6 +37,7 @@ final class WorkloadDefaults {
     }
     fill(spec.path("template"), TEMPLATE);
     spec.at("/template/spec/containers").forEach(one -> fill(one, "{\"resources\": {}}"));
+    Fields.meta(workload).removeIf(JsonNode::isNull);
     if (spec.at("/template/metadata") instanceof ObjectNode metadata) {
       metadata.removeIf(value -> value.isNull() || (value.isObject() && value.isEmpty()));
     }

@@ -11,6 +11,13 @@ record WorkloadRules(Resource resource, ObjectNode workload) {
   private static final int MOST_REPLICAS = 500;
   private static final String NAME = "[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?";
   private static final String CONTAINERS = "spec.template.spec.containers";
+  private static final List<String> MAPS_OF_TEXTS =
+      List.of(
+          "metadata.labels",
+          "metadata.annotations",
+          "spec.selector.matchLabels",
+          "spec.template.metadata.labels",
+          "spec.template.metadata.annotations");
   private static final String OF_A_DEPLOYMENT =
       "replicas|selector|template|strategy|minReadySeconds|revisionHistoryLimit|paused"
           + "|progressDeadlineSeconds";
@@ -62,11 +69,13 @@ record WorkloadRules(Resource resource, ObjectNode workload) {
           replicas.asDouble() <= MOST_REPLICAS,
           "this fake cluster runs at most " + MOST_REPLICAS);
     }
+    checkTexts();
     JsonNode selector = field("spec.selector");
     require("spec.selector", !selector.isEmpty(), "empty selector is invalid");
     require(
         "spec.template.metadata.labels",
-        Selectors.matches(selector, field("spec.template")),
+        !field("spec.template.metadata.labels").isEmpty()
+            && Selectors.matches(selector, field("spec.template")),
         "`selector` does not match template `labels`");
     require(
         "spec.selector",
@@ -75,6 +84,17 @@ record WorkloadRules(Resource resource, ObjectNode workload) {
     checkContainers();
     if (resource.equals(Resource.DEPLOYMENTS)) {
       checkStrategy();
+    }
+  }
+
+  private void checkTexts() {
+    for (String place : MAPS_OF_TEXTS) {
+      JsonNode map = field(place);
+      require(
+          place,
+          map.isMissingNode()
+              || (map.isObject() && map.valueStream().allMatch(JsonNode::isTextual)),
+          "must map names to strings");
     }
   }
 

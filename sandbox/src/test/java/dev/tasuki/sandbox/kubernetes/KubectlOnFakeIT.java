@@ -107,6 +107,8 @@ class KubectlOnFakeIT {
         .contains("field is immutable");
     assertThat(refused("patch deploy api -p {\"spec\":{\"replicas\":-1}}"))
         .contains("must be greater than or equal to 0");
+    assertThat(refused("patch deploy api -p {\"metadata\":{\"annotations\":{\"on\":true}}}"))
+        .contains("must map names to strings");
     assertThat(refused(apply(CART) + " -n nowhere")).contains("\"nowhere\" not found");
     kubectl("delete deploy api --dry-run=server");
 
