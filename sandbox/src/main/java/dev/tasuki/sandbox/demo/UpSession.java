@@ -83,6 +83,9 @@ final class UpSession {
     screen.out().println("  ./tasuki diagnose shop");
     screen.line(Text.of("demo.up.kubectl").in(language));
     screen.out().println("  kubectl -n shop get deployments,pods");
+    screen.line(Text.of("demo.up.one-off").in(language));
+    screen.out().println("  echo 'kubectl -n shop scale deploy/api --replicas=6' |");
+    screen.out().println("    ./tasuki do --target prod-a --reason 'More load' --yes --watch");
     screen.line("");
     screen.line(Text.of("demo.keep").in(language));
   }

@@ -36,6 +36,17 @@ public final class OpenSandbox implements AutoCloseable {
       drills: { organisers: "@drill-organisers" }
       """;
 
+  /** Both targets are fakes, so any user may propose what typed actions do there. */
+  private static final String ONE_OFF =
+      """
+      - who: [hanako, taro, jiro]
+        targets: [prod-a, prod]
+        actions: ["kubernetes.*", "aws.*"]
+        operations: ["autoscaling *", "ec2 *", "sts GetCallerIdentity"]
+        approvers: ["%s"]
+      """
+          .formatted(DemoPerson.ON_CALL);
+
   private final ScenarioSandbox scenarios;
   private final Cluster cluster;
   private final List<Path> folders;
@@ -98,6 +109,7 @@ public final class OpenSandbox implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+    all.withObject("/policy").set("one-off", ScenarioFiles.tree("tasuki.yml", ONE_OFF));
     folders.forEach(folder -> all.withArray("/runbooks").add(folder.toString()));
     ObjectNode known = all.withObject("/people/groups");
     groups.stream()
