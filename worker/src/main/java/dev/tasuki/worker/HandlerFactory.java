@@ -1,6 +1,7 @@
 package dev.tasuki.worker;
 
 import dev.tasuki.activities.aws.AccountAccess;
+import dev.tasuki.activities.aws.AccountRights;
 import dev.tasuki.activities.aws.AwsFailures;
 import dev.tasuki.activities.aws.ConfiguredAccounts;
 import dev.tasuki.activities.aws.ListUnitAccounts;
@@ -17,6 +18,7 @@ import dev.tasuki.activities.dispatch.SurveyBindings;
 import dev.tasuki.activities.hosting.HostingClusters;
 import dev.tasuki.activities.hosting.HostingWarnings;
 import dev.tasuki.activities.hosting.ThisMachine;
+import dev.tasuki.activities.kubernetes.access.ClusterRights;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.activities.kubernetes.access.Identity;
 import dev.tasuki.activities.kubernetes.access.KubernetesFailures;
@@ -32,6 +34,7 @@ import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.plugin.ContextSources;
 import dev.tasuki.activities.plugin.LoadedPlugins;
 import dev.tasuki.activities.recipient.Addressees;
+import dev.tasuki.activities.rights.RightsWarnings;
 import dev.tasuki.activities.shipped.IncidentHandlers;
 import dev.tasuki.activities.shipped.InstallationHandlers;
 import dev.tasuki.activities.shipped.ScriptHandlers;
@@ -348,7 +351,13 @@ final class HandlerFactory {
                 plugins.handlers(new ContextSources(clusters, aws, outbound, secrets)),
                 plugins::whyUnusable)
             .goingTo(new ConfiguredDestinations(configuration, clusters::server))
-            .withWarnings(new HostingWarnings(hosting(configuration, clusters), aws));
+            .withWarnings(
+                new HostingWarnings(hosting(configuration, clusters), aws)
+                    .andThen(
+                        new RightsWarnings(
+                            new ClusterRights(clusters),
+                            new AccountRights(configuration, accounts),
+                            configuration.catalogue())));
     engine.add(new SurveyBindings(handlers, verifier, InstantSource.system()));
     Addressees people = installation.people();
     engine.add(

@@ -69,11 +69,6 @@ public final class AccountCheckup implements Checkup {
     }
   }
 
-  private GetCallerIdentityResponse caller(Optional<AccountRole> role) {
-    return accounts.caller(
-        account, account.regions().getFirst(), accounts.outsideRuns(account, role));
-  }
-
   private static List<String> policiesOfRead(Narrowing narrowing) {
     return new SessionPolicies("ec2", "DescribeInstances").ofRead(narrowing);
   }
@@ -124,7 +119,7 @@ public final class AccountCheckup implements Checkup {
       String part, Optional<AccountRole> role, IdentityRights rights, PolicySimulation iam) {
     List<MissingRight> missing;
     try {
-      missing = iam.missing(role.map(AccountRole::arn).orElseGet(() -> caller(role).arn()), rights);
+      missing = iam.missing(iam.caller(role), rights);
     } catch (AwsError e) {
       return unknown(part, e.code());
     } catch (NoAwsAnswer e) {

@@ -6,6 +6,7 @@ import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.activities.aws.sdk.SdkCalls;
 import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.configuration.targets.Account;
+import dev.tasuki.configuration.targets.AccountRole;
 import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.runbook.iam.IamStatement;
 import dev.tasuki.runbook.iam.IdentityRights;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -24,6 +26,7 @@ final class PolicySimulation implements AutoCloseable {
   private static final int MOST = 10_000;
 
   private final Account account;
+  private final ConfiguredAccounts accounts;
   private final SdkCalls iam;
 
   /** {@code resource} may be {@code *}. */
@@ -36,6 +39,7 @@ final class PolicySimulation implements AutoCloseable {
 
   PolicySimulation(Account account, ConfiguredAccounts accounts) {
     this.account = account;
+    this.accounts = accounts;
     iam =
         new SdkCalls(
             (_, _, _, _) ->
@@ -45,6 +49,15 @@ final class PolicySimulation implements AutoCloseable {
                     account.endpoint().map(URI::create),
                     accounts.outsideRuns(account, account.read())),
             accounts.outbound());
+  }
+
+  /** The ARN of a role, or of the worker's own identity where there is none. */
+  String caller(Optional<AccountRole> role) {
+    return role.map(AccountRole::arn)
+        .orElseGet(() ->
+            accounts
+                .caller(account, account.regions().getFirst(), accounts.outsideRuns(account, role))
+                .arn());
   }
 
   /** Throws as {@link SdkCalls} does. What IAM does not call allowed is missing. */

@@ -14,6 +14,7 @@ import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.runbook.input.Inputs;
 import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.OneOff;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.message.Text;
@@ -38,7 +39,7 @@ record HandlerCall<I extends Record, O>(
   Object run(ActionPhase phase) {
     return switch (phase) {
       case RESET_CHECK -> offload.ready(NOTHING);
-      case IDENTIFY -> offload.ready(bound(NOTHING));
+      case IDENTIFY -> offload.ready(bound(withoutPreview()));
       case LOOK -> offload.ready(bound(look()));
       case PROBE ->
           offload.ready(answers.reduced(journal.probed(probe(), handler), handler, attempt.call()));
@@ -55,7 +56,15 @@ record HandlerCall<I extends Record, O>(
   }
 
   private Look look() {
-    Look look = handler.look(input(), attempt);
+    return warned(handler.look(input(), attempt));
+  }
+
+  /** The rights of a one-off step are checked even if its inputs are not all known yet. */
+  private Look withoutPreview() {
+    return OneOff.is(attempt.call().run().runbook()) ? warned(NOTHING) : NOTHING;
+  }
+
+  private Look warned(Look look) {
     return handler.contract().choose(attempt.call().input()) instanceof ContractFacts facts
         ? warnings.addedTo(look, facts, attempt)
         : look;

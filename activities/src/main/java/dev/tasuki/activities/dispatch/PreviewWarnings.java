@@ -11,4 +11,8 @@ public interface PreviewWarnings {
 
   /** Returns the preview with further effects, and with the same facts. */
   Look addedTo(Look look, ContractFacts call, Attempt attempt);
+
+  default PreviewWarnings andThen(PreviewWarnings next) {
+    return (look, call, attempt) -> next.addedTo(addedTo(look, call, attempt), call, attempt);
+  }
 }

@@ -6,16 +6,22 @@ import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.author.LibraryCommand;
+import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.targets.Account;
+import dev.tasuki.protocol.oneoff.OneOffBounds;
+import dev.tasuki.protocol.oneoff.PossibleCalls;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.iam.FurtherRights;
 import dev.tasuki.runbook.iam.LeastRights;
 import dev.tasuki.runbook.iam.RoleTemplates;
+import dev.tasuki.runbook.iam.WrittenCall;
 import dev.tasuki.runbook.library.LeftOutRunbooks;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.runner.RunnerLines;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -77,6 +83,16 @@ public final class PermissionsCommand extends LibraryCommand {
       description = "For rbac: the cluster whose runners get Roles.")
   Optional<String> cluster = Optional.empty();
 
+  @Option(
+      names = "--one-off",
+      paramLabel = "TARGET",
+      description =
+          "In place of runbooks: what the rules of policy.one-off need on this target, as an"
+              + " addition to the existing roles.")
+  Optional<String> oneOffTarget = Optional.empty();
+
+  private Optional<PossibleCalls> oneOff = Optional.empty();
+
   /** In small letters, as it is typed. */
   enum Format {
     list,
@@ -90,6 +106,7 @@ public final class PermissionsCommand extends LibraryCommand {
 
   @Override
   public ExitCode execute() {
+    oneOffTarget.ifPresent(this::chooseOneOff);
 
     terminal()
         .print(
@@ -105,11 +122,41 @@ public final class PermissionsCommand extends LibraryCommand {
     if (!runbooks.isEmpty() && !add && format != Format.list && format != Format.runners) {
       terminal().complain(text("cli.permissions.only-named"));
     }
+    oneOff.ifPresent(_ -> terminal().complain(text("cli.permissions.one-off.scope")));
     return ExitCode.DONE;
+  }
+
+  private void chooseOneOff(String target) {
+    if (!runbooks.isEmpty()
+        || account.isPresent()
+        || cluster.isPresent()
+        || format == Format.runners) {
+      throw wrongUsage("cli.permissions.one-off.alone");
+    }
+    TasukiConfiguration file =
+        configuration()
+            .filter(it -> !it.policy().oneOff().isEmpty())
+            .orElseThrow(() -> wrongUsage("cli.permissions.one-off.off"));
+    List<String> named =
+        file.policy().oneOff().stream()
+            .flatMap(rule -> rule.targets().stream())
+            .distinct()
+            .toList();
+    if (!named.contains(target)) {
+      throw wrongUsage("cli.permissions.one-off.none", target, String.join(", ", named));
+    }
+    // The only target of a rule that is not configured is "none".
+    Target place = new TargetLookup(file).find(target).orElseGet(Target::none);
+    oneOff = Optional.of(new PossibleCalls(OneOffBounds.of(file), place));
+    account = Optional.of(place).filter(Target::isPlace).map(Target::account);
+    cluster = Optional.of(target).filter(it -> file.clusters().containsKey(it));
   }
 
   /** The name of what is printed for some runbooks, which must not replace the rights of others. */
   private Optional<String> addition() {
+    if (oneOffTarget.isPresent()) {
+      return Optional.of("for-one-off-" + oneOffTarget.get());
+    }
     if (runbooks.isEmpty() || !add) {
       return Optional.empty();
     }
@@ -134,6 +181,9 @@ public final class PermissionsCommand extends LibraryCommand {
   }
 
   private Collection<CheckedRunbook> wanted() {
+    if (oneOff.isPresent()) {
+      return List.of();
+    }
     Library library = library();
     Map<String, CheckedRunbook> all = new TreeMap<>(library.runbooks());
     all.putAll(withoutApprovers(library));
@@ -169,6 +219,20 @@ public final class PermissionsCommand extends LibraryCommand {
     return wanted.stream().flatMap(runbook -> runbook.calls().stream()).toList();
   }
 
+  /** The calls of these runbooks, or those that one-off runs may make. */
+  private List<ContractFacts> covered(Collection<CheckedRunbook> wanted) {
+    return oneOff
+        .map(possible -> possible.calls().stream().map(WrittenCall::facts).toList())
+        .orElseGet(() -> calls(wanted));
+  }
+
+  private RunnerPermissions runnerRights(
+      TasukiConfiguration file, Collection<CheckedRunbook> wanted) {
+    return oneOff
+        .map(possible -> new RunnerPermissions(file, possible.runners()))
+        .orElseGet(() -> RunnerPermissions.of(file, pinned(wanted)));
+  }
+
   private List<LeastRights> rights(boolean onlyOne) {
     TasukiConfiguration configured =
         configuration()
@@ -181,6 +245,13 @@ public final class PermissionsCommand extends LibraryCommand {
     if (meant.isEmpty() || (onlyOne && meant.size() > 1)) {
       throw wrongUsage(
           "cli.permissions.account", String.join(", ", configured.accounts().keySet()));
+    }
+    if (oneOff.isPresent()) {
+      List<WrittenCall> calls = oneOff.get().calls();
+      List<Runner> runners = oneOff.get().runners();
+      return meant.stream()
+          .map(one -> LeastRights.ofOneOff(configured, one, calls, runners))
+          .toList();
     }
     List<PinnedRunbook> pinned = pinned(wanted());
     return meant.stream().map(one -> new LeastRights(configured, one, pinned)).toList();
@@ -199,7 +270,9 @@ public final class PermissionsCommand extends LibraryCommand {
               "worker",
               rights.worker().policies()));
     }
-    addition().ifPresent(_ -> terminal().complain(text("cli.permissions.addition.iam")));
+    if (addition().isPresent() && oneOff.isEmpty()) {
+      terminal().complain(text("cli.permissions.addition.iam"));
+    }
     return RoleTemplates.indented(accounts) + "\n";
   }
 
@@ -224,20 +297,26 @@ public final class PermissionsCommand extends LibraryCommand {
   /** The lines of the format {@code list}, in English. */
   public static SortedSet<String> needs(
       Collection<CheckedRunbook> wanted, Optional<TasukiConfiguration> configuration) {
+    return lines(
+        calls(wanted), configuration.map(file -> RunnerPermissions.of(file, pinned(wanted))));
+  }
+
+  private static SortedSet<String> lines(
+      List<ContractFacts> calls, Optional<RunnerPermissions> runners) {
     SortedSet<String> needs =
         new TreeSet<>(
-            calls(wanted).stream()
+            calls.stream()
                 .flatMap(call -> call.permissions().stream())
                 .flatMap(PermissionsCommand::withFurther)
                 .map(PermissionsCommand::written)
                 .toList());
-    configuration.ifPresent(
-        file -> needs.addAll(RunnerPermissions.of(file, pinned(wanted)).lines()));
+    runners.ifPresent(their -> needs.addAll(their.lines()));
     return needs;
   }
 
   private String list(Collection<CheckedRunbook> wanted) {
-    SortedSet<String> needs = needs(wanted, configuration());
+    SortedSet<String> needs =
+        lines(covered(wanted), configuration().map(file -> runnerRights(file, wanted)));
     if (output == Output.json) {
       return Json.write(needs) + "\n";
     }
@@ -264,14 +343,14 @@ public final class PermissionsCommand extends LibraryCommand {
 
   private List<Map<String, Object>> runnerRoles(
       TasukiConfiguration file, Collection<CheckedRunbook> wanted) {
-    return RunnerPermissions.of(file, pinned(wanted))
+    return runnerRights(file, wanted)
         .manifests(prefix(), cluster)
         .orElseThrow(() ->
             wrongUsage("cli.permissions.cluster", String.join(", ", file.clusters().keySet())));
   }
 
   private String rbac(Collection<CheckedRunbook> wanted) {
-    ClusterRoles roles = ClusterRoles.of(calls(wanted));
+    ClusterRoles roles = ClusterRoles.of(covered(wanted));
     List<Map<String, Object>> manifests = new ArrayList<>();
     manifests.add(ClusterRoles.manifest(prefix() + "-read", roles.read()));
     manifests.add(ClusterRoles.manifest(prefix() + "-change", roles.change()));
@@ -294,7 +373,7 @@ public final class PermissionsCommand extends LibraryCommand {
   }
 
   private String argoCd(Collection<CheckedRunbook> wanted) {
-    ClusterRoles roles = ClusterRoles.of(calls(wanted)).ofManagement();
+    ClusterRoles roles = ClusterRoles.of(covered(wanted)).ofManagement();
     return documents(
         List.of(
             ClusterRoles.manifest(prefix() + "-argocd-read", roles.read()),

@@ -36,14 +36,6 @@ import java.util.stream.Stream;
 
 /** Finds the calls that a runbook may make in one account. */
 final class AccountCalls {
-  /**
-   * One call.
-   *
-   * @param inputs with {@code *} for each expression
-   * @param here false if its target is surely in another account, or in none
-   */
-  record WrittenCall(ContractFacts facts, SortedMap<String, Object> inputs, boolean here) {}
-
   private final PinnedRunbook pinned;
   private final Catalogue catalogue;
   private final Set<String> targets;

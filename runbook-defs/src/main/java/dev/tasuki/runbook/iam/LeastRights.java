@@ -9,16 +9,15 @@ import dev.tasuki.catalogue.aws.operation.PresentRead;
 import dev.tasuki.catalogue.aws.operation.ReviewedRow;
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.runner.Runner;
 import dev.tasuki.configuration.targets.Account;
-import dev.tasuki.configuration.targets.ClusterSettings;
 import dev.tasuki.configuration.targets.Ring;
 import dev.tasuki.incidents.drill.Inject;
-import dev.tasuki.runbook.iam.AccountCalls.WrittenCall;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.runner.RunnerCalls;
+import dev.tasuki.runs.start.OneOff;
 import dev.tasuki.runs.start.Target;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,22 +32,14 @@ public final class LeastRights {
   private final Account account;
   private final ResourceArns arns;
   private final NamedScope scope;
+  private final SystemRights systems;
+  private final RunnerRights runners;
   private final IdentityRights read = new IdentityRights();
   private final IdentityRights change = new IdentityRights();
 
   public LeastRights(
       TasukiConfiguration configuration, Account account, List<PinnedRunbook> runbooks) {
-    this.account = account;
-    scope = new NamedScope(account);
-    Collection<ClusterSettings> clusters = configuration.clusters().values();
-    List<String> regions = AccountScope.regions(account, clusters);
-    arns =
-        new ResourceArns(
-            account.partition(), regions.size() == 1 ? regions.getFirst() : "*", account.id());
-    SystemRights systems =
-        new SystemRights(
-            configuration, account, read, account.changeable() ? change : new IdentityRights());
-    RunnerRights runners = new RunnerRights(account, read, systems.change());
+    this(configuration, account);
     List<Target> targets = new TargetLookup(configuration).all();
     for (PinnedRunbook runbook : runbooks) {
       RunnerCalls.runnersOf(runbook, configuration.runners())
@@ -58,16 +49,44 @@ public final class LeastRights {
           && !configuration.incidents().forDrills(account.name())) {
         continue;
       }
-      for (WrittenCall call :
-          AccountCalls.of(runbook, configuration.catalogue(), account, clusters)) {
-        systems.add(call, runbook.definition().id());
-        if (call.here()) {
-          add(call, runbook.definition().id());
-        }
-      }
+      AccountCalls.of(
+              runbook, configuration.catalogue(), account, configuration.clusters().values())
+          .forEach(call -> add(call, runbook.definition().id()));
     }
     systems.addOutsideRunbooks();
     allowRings(configuration);
+    complete(configuration);
+  }
+
+  private LeastRights(TasukiConfiguration configuration, Account account) {
+    this.account = account;
+    scope = new NamedScope(account);
+    List<String> regions = AccountScope.regions(account, configuration.clusters().values());
+    arns =
+        new ResourceArns(
+            account.partition(), regions.size() == 1 ? regions.getFirst() : "*", account.id());
+    systems =
+        new SystemRights(
+            configuration, account, read, account.changeable() ? change : new IdentityRights());
+    runners = new RunnerRights(account, read, systems.change());
+  }
+
+  /** What these calls and runners of one-off runs need, and the check of their rights. */
+  public static LeastRights ofOneOff(
+      TasukiConfiguration configuration,
+      Account account,
+      List<WrittenCall> calls,
+      List<Runner> runners) {
+    LeastRights rights = new LeastRights(configuration, account);
+    List<Target> targets = new TargetLookup(configuration).all();
+    runners.forEach(runner -> rights.runners.add(runner, targets, OneOff.ID));
+    calls.forEach(call -> rights.add(call, OneOff.ID));
+    rights.complete(configuration);
+    return rights;
+  }
+
+  /** Adds what follows from the changes, and the right to simulate the roles. */
+  private void complete(TasukiConfiguration configuration) {
     for (String action : change.actions()) {
       LimitReads.before(action, account.limits())
           .forEach(needed ->
@@ -82,7 +101,7 @@ public final class LeastRights {
     if (account.read().isEmpty()) {
       read.allow("iam:GetRole", ResourceArns.ANY, DOCTOR);
     }
-    denyProtected(AccountScope.roles(account, clusters));
+    denyProtected(AccountScope.roles(account, configuration.clusters().values()));
   }
 
   private void allowRings(TasukiConfiguration configuration) {
@@ -133,6 +152,10 @@ public final class LeastRights {
   }
 
   private void add(WrittenCall call, String runbook) {
+    systems.add(call, runbook);
+    if (!call.here()) {
+      return;
+    }
     if (call.facts().action().equals("aws.call")) {
       addOperation(call, runbook);
       return;

@@ -5,7 +5,6 @@ import dev.tasuki.catalogue.aws.operation.AwsService;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.catalogue.aws.operation.SdkJars;
 import dev.tasuki.runbook.check.CheckedRunbook;
-import dev.tasuki.runbook.iam.AccountCalls.WrittenCall;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;

@@ -9,7 +9,6 @@ import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.configuration.targets.Ring;
 import dev.tasuki.configuration.targets.Wildcards;
-import dev.tasuki.runbook.iam.AccountCalls.WrittenCall;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -33,6 +33,10 @@ record NeededRights(SortedMap<String, SortedSet<Right>> byRunbook) {
       this(verb, group, resource, "", "");
     }
 
+    Right on(String otherNamespace, String otherName) {
+      return new Right(verb, group, resource, otherNamespace, otherName);
+    }
+
     @Override
     public int compareTo(Right other) {
       return toString().compareTo(other.toString());

@@ -293,7 +293,17 @@ final class ApprovalRequests {
     bound(call, look);
   }
 
-  void bound(Receivers.Returned call, Look look) {
+  /** A step that has no preview can still bring warnings, which approvers must see. */
+  void identified(Receivers.Returned call, Look look) {
+    if (!look.effectTexts().isEmpty()
+        && run.gate(call.node()).contents.part(call.subject()).isPresent()) {
+      looked(call, look);
+    } else {
+      bound(call, look);
+    }
+  }
+
+  private void bound(Receivers.Returned call, Look look) {
     GateMemory gate = run.gate(call.node());
     look.bound().forEach(gate.contents::bind);
     gate.contents.arrived(call.subject());

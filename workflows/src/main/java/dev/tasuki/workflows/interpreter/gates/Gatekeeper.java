@@ -57,7 +57,7 @@ public final class Gatekeeper {
         requests::placed,
         (call, failure) -> requests.cannotAsk(call.node(), failure));
     on.callAbout(Purpose.GATE_LOOK, Look.class, requests::looked, requests::cannotLook);
-    on.callAbout(Purpose.GATE_BINDING, Look.class, requests::bound, requests::notBound);
+    on.callAbout(Purpose.GATE_BINDING, Look.class, requests::identified, requests::notBound);
     on.call(Purpose.GATE_POLICY, GatePolicy.class, requests::policyKnown, requests::cannotAsk);
     on.callAbout(
         Purpose.GATE_STANDING,

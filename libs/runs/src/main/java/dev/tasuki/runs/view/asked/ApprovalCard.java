@@ -198,6 +198,10 @@ public record ApprovalCard(
     return ShortList.ofTexts(lines, NAMED_PARTS).stream().map(it -> it.in(language)).toList();
   }
 
+  private static List<String> rights(RightsWarning kind, OpenApproval request, Locale language) {
+    return kind.lines(request.steps()).stream().map(it -> it.in(language)).toList();
+  }
+
   /** A new field of an approval request gets its row here. */
   private static List<CardRow> rowsOf(
       RunView run,
@@ -211,6 +215,7 @@ public record ApprovalCard(
         WARNING,
         "hosting",
         HostingWarning.lines(request.steps()).stream().map(it -> it.in(language)).toList());
+    rows.add(WARNING, "rights-missing", rights(RightsWarning.MISSING, request, language));
     rows.add(
         WARNING,
         request.revision() == 1 ? "why-asked" : "differences",
@@ -230,6 +235,7 @@ public record ApprovalCard(
     if (dryRuns.size() == 1) {
       rows.add(SUBJECT, "dry-run", dryRuns);
     }
+    rows.add(SUBJECT, "rights-unchecked", rights(RightsWarning.UNCHECKED, request, language));
     rows.add(SUBJECT, "commit", bound(request, BoundPart::namesFolder, language));
     rows.add(SUBJECT, "called", bound(request, it -> it.namesFile() && !it.unread(), language));
     new LoopRows(request, language).addTo(rows);

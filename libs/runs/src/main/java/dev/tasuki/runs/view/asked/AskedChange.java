@@ -44,7 +44,8 @@ public record AskedChange(
       boolean sameDryRun,
       Locale language,
       UnaryOperator<String> times) {
-    List<Text> foreseen = HostingWarning.otherEffects(step);
+    List<Text> foreseen =
+        HostingWarning.otherEffects(step).stream().filter(it -> !RightsWarning.is(it)).toList();
     List<String> effects = foreseen.stream().map(it -> it.in(language, times)).toList();
     List<String> summary =
         foreseen.stream().filter(it -> !isRemark(it)).map(it -> it.in(language, times)).toList();

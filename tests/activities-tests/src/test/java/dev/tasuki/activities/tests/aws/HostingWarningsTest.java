@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.hosting.HostingCheckup;
 import dev.tasuki.activities.hosting.HostingClusters;
 import dev.tasuki.activities.hosting.HostingWarnings;
@@ -372,25 +371,5 @@ final class HostingWarningsTest {
     assertThat(found.getFirst().text())
         .contains("node-replace", "eks-upgrade", "compromised-node-isolate")
         .doesNotContain("db-failover", "cluster-diagnose", "pod-crashloop-recover");
-  }
-
-  private record Preview(ActionCall call) implements Attempt {
-    @Override
-    public void fence() {
-      throw new AssertionError("A preview changes nothing.");
-    }
-
-    @Override
-    public void progress(Map<String, Object> progress) {}
-
-    @Override
-    public Map<String, Object> lastProgress() {
-      return Map.of();
-    }
-
-    @Override
-    public void pause(Duration duration) {
-      throw new AssertionError("A warning waits for nothing.");
-    }
   }
 }
