@@ -4,6 +4,9 @@ import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.approval.GateStep;
+import dev.tasuki.runs.start.OneOff;
+import dev.tasuki.runs.view.parts.CleanupStep;
+import dev.tasuki.runs.view.parts.CoveredStep;
 import dev.tasuki.runs.view.parts.HeldStep;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import java.util.List;
@@ -37,6 +40,22 @@ record ApprovalChecks(Scene scene) {
                 && isAsGranted(request, call)),
         "too few approvers were shown this change",
         request);
+  }
+
+  /** A one-off run reads nothing, and prepares no script, that approvers have not been shown. */
+  void read(ActionCall call) {
+    Invariant.APPROVED.require(
+        !OneOff.is(call.run().runbook())
+            || (call.approval().isPresent()
+                && scene.statements.approvals.stream()
+                    .filter(it -> it.run().equals(OneOff.ID))
+                    .flatMap(it ->
+                        Stream.concat(
+                            it.request().steps().stream().map(CoveredStep::path),
+                            it.request().asides().stream().map(CleanupStep::path)))
+                    .anyMatch(call.step()::equals)),
+        "a one-off run has read without an approval",
+        call.step());
   }
 
   /** The summary of a preview counts the effects that its change had when it was made. */
@@ -103,6 +122,7 @@ record ApprovalChecks(Scene scene) {
         Stream.of(SimulatedWorker.shown(request.action(), request.site()))
             .filter(_ -> request.site() > 0),
         Stream.of(scene.hosts.calledFile(request.host()))
+            .filter(_ -> !OneOff.is(call.run().runbook()))
             .filter(_ -> String.valueOf(call.input().get("script")).contains(Hosts.CALLED)));
   }
 

@@ -118,12 +118,14 @@ final class Hosts {
 
     @Override
     public List<String> digests(List<String> paths, Optional<Reservation> reservation) {
+      new ApprovalChecks(scene).read(scene.worker.delivery().call());
       connect();
       return paths.stream().map(_ -> calledFile(host)).toList();
     }
 
     @Override
     public Reservation reserve(String name, Duration timeLimit) {
+      new ApprovalChecks(scene).read(scene.worker.delivery().call());
       return new Reservation(name, connect().computeIfAbsent(name, _ -> new Script()).ticket);
     }
 

@@ -1,6 +1,9 @@
 package dev.tasuki.simulator;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.protocol.oneoff.OneOffRunbook;
+import dev.tasuki.protocol.oneoff.Proposer;
 import dev.tasuki.runbook.check.FilesChecker;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
@@ -8,17 +11,23 @@ import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.Slot;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.start.OneOff;
 import dev.tasuki.testrunner.simulation.Simulation;
-import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.problem.Severity;
 import dev.tasuki.values.yaml.SourceText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
-/** The checked runbooks of a story. Each of {@code first} and {@code second} is started once. */
+/**
+ * The checked runbooks of a story. Each of {@code first}, {@code second} and {@code one_off} is
+ * started once.
+ */
 final class Plan {
   private static final SourceText GUARD =
       new SourceText(
@@ -50,7 +59,8 @@ final class Plan {
 
   final ObjectNode files;
   final List<Started> started = new ArrayList<>();
-  final List<String> errors;
+  final Optional<Started> oneOff;
+  final List<String> errors = new ArrayList<>();
   private final Map<String, PlacedStep> byName = new HashMap<>();
 
   record Started(PinnedRunbook runbook, String digest) {}
@@ -59,14 +69,14 @@ final class Plan {
     this.files = files;
     List<SourceText> sources = new ArrayList<>(List.of(GUARD, DIAGNOSING_GUARD));
     files
-        .properties()
+        .propertyStream()
+        .filter(file -> !OneOff.is(file.getKey()))
         .forEach(file -> sources.add(source(file.getKey(), (ObjectNode) file.getValue())));
     FilesChecker.Checked checked = FilesChecker.check(List.of(sources), SimulatedActions.CATALOGUE);
-    errors =
-        checked.problems().stream()
-            .filter(problem -> problem.severity() == Severity.ERROR)
-            .map(Problem::message)
-            .toList();
+    checked.problems().stream()
+        .filter(problem -> problem.severity() == Severity.ERROR)
+        .forEach(problem -> errors.add(problem.message()));
+    oneOff = Optional.ofNullable(files.get(OneOff.ID)).flatMap(this::proposed);
     for (String id : List.of("first", "second")) {
       if (errors.isEmpty() && files.has(id)) {
         PinnedRunbook runbook =
@@ -75,6 +85,25 @@ final class Plan {
         index(runbook.definition());
         runbook.runbooks().values().forEach(this::index);
       }
+    }
+  }
+
+  private Optional<Started> proposed(JsonNode steps) {
+    try {
+      PinnedRunbook runbook =
+          Simulation.stored(
+              OneOffRunbook.of(
+                      SimulatedWorker.ONE_OFF,
+                      Proposer.of(Responders.REQUESTER),
+                      Scene.target("prod"),
+                      steps.toString(),
+                      Locale.ENGLISH)
+                  .pin(List.of()));
+      index(runbook.definition());
+      return Optional.of(new Started(runbook, runbook.digest()));
+    } catch (RunbookException e) {
+      errors.add(e.text().english());
+      return Optional.empty();
     }
   }
 

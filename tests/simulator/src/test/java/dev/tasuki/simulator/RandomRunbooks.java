@@ -3,6 +3,7 @@ package dev.tasuki.simulator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.runs.start.OneOff;
 import dev.tasuki.values.json.Json;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -70,6 +71,9 @@ final class RandomRunbooks {
       if (seed % 90 >= 80) {
         writer.spoilLists();
       }
+      if (seed % 6 == 4) {
+        writer.addOneOff();
+      }
       Plan plan = new Plan(writer.files);
       if (plan.errors.isEmpty()) {
         return seed % 4 == 1 ? writer.withTimeLimit().orElse(plan) : plan;
@@ -134,6 +138,28 @@ final class RandomRunbooks {
       }
     }
     return Optional.empty();
+  }
+
+  /** Adds a one-off run, which has only literal inputs and takes none of the others' locks. */
+  private void addOneOff() {
+    ArrayNode steps = files.putObject(OneOff.ID).putArray("steps");
+    Where where = new Where(0, true, true, false, "a", Optional.empty());
+    do {
+      if (chance(50)) {
+        var _ = chance(70) ? read(add(steps, "read"), where) : poll(steps, where);
+      }
+      ObjectNode step = add(steps, "change");
+      if (chance(40)) {
+        script(step, "a", "on");
+        ObjectNode undo = add(step.putArray("undo"), "change");
+        script(undo, "a", "off");
+        List.of(step, undo).forEach(it -> it.withObject("with").remove("identity"));
+      } else {
+        typed(step, "a", "on", false);
+        step.remove("probe");
+      }
+      onFailure(step, where, true);
+    } while (chance(55));
   }
 
   /** Lets runbooks diagnose in their first step, in their premise, and in the guards of changes. */

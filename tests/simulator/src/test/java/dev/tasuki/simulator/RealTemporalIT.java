@@ -50,7 +50,7 @@ final class RealTemporalIT {
   /** The order of effects would be a race. A child that only shows a form would not be noticed. */
   private static final Pattern RACING =
       Pattern.compile(
-          "parallel|\"at-most\":2|\"second\"|\"wait\":false|premise|\"\\d+s\"|max-duration|checklist");
+          "parallel|\"at-most\":2|\"second\"|\"wait\":false|premise|\"\\d+s\"|max-duration|checklist|one_off");
 
   private final AtomicInteger namespaces = new AtomicInteger();
 

@@ -14,6 +14,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.OneOff;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.testrunner.simulation.SimulatedClock;
 import dev.tasuki.workflows.run.RunInput;
@@ -118,6 +119,7 @@ final class Scene {
     for (Plan.Started one : plan.started) {
       start(one.runbook().definition().id(), one, requester, Optional.empty());
     }
+    plan.oneOff.ifPresent(one -> start(OneOff.ID, one, Responders.REQUESTER, Optional.empty()));
   }
 
   void start(String id, Plan.Started one, Person requester, Optional<Occasion> occasion) {
@@ -125,7 +127,7 @@ final class Scene {
         new StartRecord(
             id,
             one.digest(),
-            new TreeMap<>(Map.of("host", "a")),
+            new TreeMap<>(OneOff.is(id) ? Map.of() : Map.of("host", "a")),
             target("prod"),
             requester,
             Mode.EXECUTE,

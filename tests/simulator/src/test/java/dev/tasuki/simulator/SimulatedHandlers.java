@@ -67,6 +67,7 @@ public final class SimulatedHandlers {
     @Override
     public Object read(DeclaredInput input, Attempt attempt) {
       Delivery delivery = scene.worker.delivery();
+      new ApprovalChecks(scene).read(delivery.call());
       List<Effect> found = scene.targets.like(connect(scene, contract.name(), 0)).toList();
       if (delivery.has(Fault.REQUEST_LOST)) {
         throw Targets.error(RunbookError.TARGET_TRANSIENT);

@@ -27,8 +27,10 @@ import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptCode;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.policy.OneOffRule;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.protocol.activity.ActionCall;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.CancelledRun;
 import dev.tasuki.protocol.activity.Canceller;
@@ -44,6 +46,7 @@ import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.protocol.lock.LockRequest;
 import dev.tasuki.protocol.notice.PageRequest;
 import dev.tasuki.protocol.notice.Paged;
+import dev.tasuki.protocol.oneoff.OneOffBounds;
 import dev.tasuki.protocol.pause.SwitchWait;
 import dev.tasuki.protocol.standing.StandingClaim;
 import dev.tasuki.runs.binding.BoundPart;
@@ -52,6 +55,7 @@ import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.payload.PayloadMemory;
 import dev.tasuki.runs.payload.PayloadStore;
+import dev.tasuki.runs.start.OneOff;
 import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.error.RunbookError;
@@ -88,6 +92,24 @@ final class SimulatedWorker {
   static final Duration APPROVAL_LASTS = Duration.ofMinutes(20);
 
   private static final List<TasukiConfiguration> SITES = List.of(runners(1), runners(2));
+
+  /** It names no action that undoes another, since a change brings its own along. */
+  static final OneOffBounds ONE_OFF =
+      new OneOffBounds(
+          List.of(
+              new OneOffRule(
+                  List.of("requester"),
+                  List.of("prod"),
+                  SimulatedActions.ALL.keySet().stream()
+                      .filter(it -> !it.endsWith("-back"))
+                      .toList(),
+                  List.of(),
+                  new TreeMap<>(
+                      Map.of("hosts", new OneOffRule.Scripts(Optional.empty(), List.of()))),
+                  List.of("@sre"),
+                  false)),
+          SITES.getFirst().runners(),
+          SimulatedActions.CATALOGUE);
 
   /** It gets only the empty texts of previews, so all stories can share it. */
   private static final ScriptFiles FILES =
@@ -205,6 +227,15 @@ final class SimulatedWorker {
       SortedMap<String, Object> input = new TreeMap<>(attempt.call().input());
       input.put("host", "e");
       copy.put("input", input);
+      var _ =
+          run(task, new Delivery(Json.convert(copy, ActionCall.class), Optional.empty(), Set.of()));
+    }
+    if (attempt.input instanceof ActionCall call
+        && OneOff.is(call.run().runbook())
+        && ActionPhase.of(task.name()) == ActionPhase.ACT) {
+      // The worker also gets each call of a one-off run without its approval.
+      SortedMap<String, Object> copy = Json.tree(call);
+      copy.remove("approval");
       var _ =
           run(task, new Delivery(Json.convert(copy, ActionCall.class), Optional.empty(), Set.of()));
     }
@@ -338,16 +369,18 @@ final class SimulatedWorker {
             .handlers(0));
     Trust trust =
         new Trust(
-            Scene.VERIFIER,
-            scene.engine,
-            this::policy,
-            (signed, _, _, _) -> Optional.of(signed).filter(it -> !departed.contains(it.name())),
-            Optional.empty(),
-            name -> Optional.of(Scene.target(name)),
-            _ -> Optional.empty(),
-            (_, _, _, _, _) -> {},
-            TaskQueues.DEFAULT,
-            scene.clock);
+                Scene.VERIFIER,
+                scene.engine,
+                this::policy,
+                (signed, _, _, _) ->
+                    Optional.of(signed).filter(it -> !departed.contains(it.name())),
+                Optional.empty(),
+                name -> Optional.of(Scene.target(name)),
+                _ -> Optional.empty(),
+                (_, _, _, _, _) -> {},
+                TaskQueues.DEFAULT,
+                scene.clock)
+            .within(() -> ONE_OFF);
     Optional<StandingCheck> standing = scene.standing.map(SimulatedStanding::check);
     Optional<PayloadStore> store = Optional.of(new PayloadMemory());
     return new ActionActivity(
@@ -391,7 +424,7 @@ final class SimulatedWorker {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        scene.standing.isPresent());
+        scene.standing.isPresent() && !OneOff.is(request.runbook()));
   }
 
   private static TasukiConfiguration runners(int site) {
