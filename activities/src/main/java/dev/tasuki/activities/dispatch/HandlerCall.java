@@ -17,6 +17,8 @@ import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.start.OneOff;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +36,7 @@ record HandlerCall<I extends Record, O>(
     PreviewWarnings warnings,
     CallBinding binding) {
   private static final Logger LOG = LoggerFactory.getLogger(ActionActivity.class);
+  private static final int LONGEST_INPUTS = 500;
   private static final Look NOTHING = Look.of(new TreeMap<>(), List.of(), Fidelity.NONE);
 
   Object run(ActionPhase phase) {
@@ -56,7 +59,7 @@ record HandlerCall<I extends Record, O>(
   }
 
   private Look look() {
-    return warned(handler.look(input(), attempt));
+    return warned(isPlainReadOfOneOff() ? readInWords() : handler.look(input(), attempt));
   }
 
   /** The rights of a one-off step are checked even if its inputs are not all known yet. */
@@ -68,6 +71,19 @@ record HandlerCall<I extends Record, O>(
     return handler.contract().choose(attempt.call().input()) instanceof ContractFacts facts
         ? warnings.addedTo(look, facts, attempt)
         : look;
+  }
+
+  private boolean isPlainReadOfOneOff() {
+    return OneOff.is(attempt.call().run().runbook()) && !facts().boundByApproval();
+  }
+
+  /** No handler sees such a read before its approval, and its title may say anything. */
+  private Look readInWords() {
+    String inputs = ShortText.of(Json.write(attempt.call().input()), LONGEST_INPUTS);
+    return Look.of(
+        new TreeMap<>(),
+        List.of(Text.of("one-off.reads", handler.contract().name(), inputs)),
+        Fidelity.NONE);
   }
 
   /** Adds what an approval of the call binds besides its inputs and facts. */

@@ -25,13 +25,13 @@ enum RequiredProof {
       ActionPhase phase, ActionHandler<?, ?> handler, ActionCall call, boolean changes) {
     boolean detached = handler instanceof DetachedHandler;
     RequiredProof ofScript = call.approval().isPresent() ? APPROVED_READ : STEP;
-    RequiredProof toRead =
-        OneOff.is(call.run().runbook()) ? APPROVED_READ : detached ? ofScript : RUN;
+    boolean oneOffRead = !changes && OneOff.is(call.run().runbook());
+    RequiredProof toRead = oneOffRead ? APPROVED_READ : detached ? ofScript : RUN;
     RequiredProof toAct = changes ? CHANGE : toRead;
     return switch (phase) {
       case LOOK, IDENTIFY, RESET_CHECK -> RUN;
       case CLEAN_UP, FOLLOW, RELEASE -> STEP;
-      case PROBE -> detached ? toAct : RUN;
+      case PROBE -> detached || oneOffRead ? toAct : RUN;
       case ACT, RESERVE -> toAct;
     };
   }

@@ -3,6 +3,8 @@ package dev.tasuki.starter.library;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runs.start.OneOff;
+import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
 import java.util.Locale;
 import java.util.Map;
@@ -22,6 +24,9 @@ public final class RunbookTitles {
 
   /** The id itself where no such runbook is loaded. */
   public String of(String id, Locale language) {
+    if (OneOff.is(id)) {
+      return Text.of("one-off.title").in(language);
+    }
     return (runbooks.loaded() ? runbooks.find(id) : Optional.<StartableRunbook>empty())
         .map(found -> definition(found, language).title())
         .orElse(id);

@@ -6,24 +6,44 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Protections;
+import dev.tasuki.configuration.TargetLookup;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.policy.OneOffRule;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.ProgramOutput;
+import dev.tasuki.protocol.activity.ActionPhase;
+import dev.tasuki.protocol.api.OneOffRequest;
+import dev.tasuki.protocol.oneoff.OneOffBounds;
+import dev.tasuki.protocol.oneoff.OneOffRunbook;
+import dev.tasuki.protocol.oneoff.Proposer;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.standing.GrantRecord;
 import dev.tasuki.runs.standing.StandingBoard;
 import dev.tasuki.runs.standing.StandingEvent;
 import dev.tasuki.runs.standing.StandingRecord;
 import dev.tasuki.runs.standing.StandingTerms;
 import dev.tasuki.runs.standing.ValueBound;
+import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.OneOff;
+import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.OpenApproval;
+import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.payload.TasukiData;
+import dev.tasuki.workflows.run.RunInput;
+import dev.tasuki.workflows.run.RunTags;
 import dev.tasuki.workflows.run.TaskQueues;
 import dev.tasuki.workflows.standing.StandingWorkflow;
 import io.temporal.activity.ActivityOptions;
@@ -40,10 +60,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -58,6 +82,11 @@ import org.junit.jupiter.api.io.TempDir;
 final class ForgeryIT {
   private static final String FOREIGN = "foreign";
 
+  private static final String ONE_OFF =
+      """
+      { who: [taro], targets: [prod-a], actions: [kubernetes.get, kubernetes.cordon], approvers: ["@sre-oncall"] }\
+      """;
+
   @AutoClose private static Sandbox sandbox;
 
   @BeforeAll
@@ -65,6 +94,8 @@ final class ForgeryIT {
     sandbox =
         TestingTasuki.prepare(SandboxOptions.quiet(TestingTasuki.home(), folder).withNodes(40));
     HistoryLines.use(sandbox, Instant.now().plus(Protections.INTRODUCTION), "history-1");
+    sandbox.configure(settings ->
+        settings.replace("\npolicy:\n", "\npolicy:\n  one-off: [%s]\n".formatted(ONE_OFF)));
     sandbox.startApplications();
   }
 
@@ -268,6 +299,153 @@ final class ForgeryIT {
       workers.shutdownNow();
     }
     assertThat(sandbox.kubernetes().effects().effects()).hasSize(before);
+  }
+
+  @Test
+  void aOneOffRunStartsOnlyAsItWasPlannedAndDoesNotWaitForTheLockOfAnother() {
+    Recovery recovery = Recovery.ofSomeNode(sandbox);
+    String stuck = recovery.alert();
+    recovery.awaitApprovalRequest(stuck);
+    Proposals taro = new Proposals(sandbox);
+    OneOffRequest request =
+        Proposals.of("kubectl get node %1$s\nkubectl cordon %1$s".formatted(recovery.node()));
+    String password = "Vq7xk2Lm9Tz4Rb8Wc3Hn";
+
+    assertThat(taro.post("one-off-plans", Proposals.of("mysql --password=" + password)).body())
+        .contains("Line 1 seems to contain a secret")
+        .doesNotContain(password);
+    assertThat(taro.post("one-off-runs", request).body()).contains("plan first");
+    assertThat(
+            taro.post(
+                    "one-off-runs",
+                    Proposals.of("kubectl cordon other").confirmed(taro.plan(request)))
+                .body())
+        .contains("TSK305");
+    String run = taro.start(request);
+    assertThat(recovery.awaitApprovalRequest(run).open().approvals().getFirst().ask())
+        .contains(stuck);
+    recovery.assertUntouched();
+    recovery.approve(run);
+
+    assertThat(recovery.awaitEnd(run).state()).isEqualTo(RunState.DONE);
+    assertThat(recovery.cordons()).isOne();
+    assertThat(taro.post("runs/" + run + "/rerun", Map.of()).body()).contains("has no runbook");
+    assertThat(
+            taro.plan(
+                    Json.convert(
+                        Map.of("commands", "kubectl cordon other", "after", run),
+                        OneOffRequest.class))
+                .reason())
+        .isEqualTo(request.reason().orElseThrow());
+    assertRecorded("refused", "seems to contain a secret");
+    assertThat(Stream.of("logs", "journal").map(new WrittenBySandbox(sandbox)::textOf))
+        .noneMatch(text -> text.contains(password));
+    deny(recovery, stuck);
+  }
+
+  /** A starter whose policy allows more than the worker's, with the genuine key. */
+  @Test
+  void aSignedOneOffStepOutsideTheWorkersPolicyIsNotEvenPreviewed() {
+    Recovery recovery = Recovery.ofSomeNode(sandbox);
+    TasukiConfiguration settings =
+        ConfigurationReader.read(sandbox.configuration(), new TreeMap<>())
+            .configuration()
+            .orElseThrow();
+    Target target = new TargetLookup(settings).find("prod-a").orElseThrow();
+    Person taro = new Person(DemoPerson.TARO, List.of("@sre-oncall"));
+    OneOffRule wider =
+        new OneOffRule(
+            List.of(taro.name()),
+            List.of(target.name()),
+            List.of("kubernetes.*"),
+            List.of(),
+            new TreeMap<>(),
+            taro.groups(),
+            false);
+    PinnedRunbook runbook =
+        OneOffRunbook.of(
+                new OneOffBounds(List.of(wider), Map.of(), settings.catalogue()),
+                Proposer.of(taro),
+                target,
+                "- { id: taint, kubernetes.taint-node: { node: %s, key: mine, effect: NoSchedule } }"
+                    .formatted(recovery.node()),
+                Locale.ENGLISH)
+            .pin(List.of());
+    String run = OneOff.ID + ":prod-a:outside234";
+    StartRecord start =
+        new StartRecord(
+            run,
+            runbook.digest(),
+            new TreeMap<>(),
+            target,
+            taro,
+            Mode.EXECUTE,
+            "mine",
+            Optional.empty(),
+            Instant.now().truncatedTo(ChronoUnit.MILLIS));
+    try (Frontend temporal = new Frontend(sandbox)) {
+      Signed<StartRecord> signed = settings.keys().signer(Secrets.ofThisProcess()).sign(start);
+      var _ =
+          temporal
+              .withKeys()
+              .newUntypedWorkflowStub(
+                  OneOff.ID,
+                  WorkflowOptions.newBuilder()
+                      .setWorkflowId(run)
+                      .setTaskQueue(TaskQueues.DEFAULT)
+                      .build())
+              .start(
+                  new RunInput(
+                      signed,
+                      runbook,
+                      false,
+                      Optional.of(RunTags.of(false, runbook.definition(), start, ""))));
+    }
+    RunView view =
+        recovery.await(
+            run,
+            "is held or asks",
+            it -> !it.open().held().isEmpty() || !it.open().approvals().isEmpty());
+    assertThat(view.open().approvals()).isEmpty();
+    assertThat(view.open().held().getFirst().why())
+        .contains("kubernetes.taint-node", "policy.one-off");
+    assertRecorded("TSK311", run);
+    recovery.assertUntouched();
+    deny(recovery, run);
+  }
+
+  /**
+   * Whoever takes the run's workflow task can schedule its own steps, but not before their time.
+   */
+  @Test
+  void aOneOffRunNeitherReadsNorChangesBeforeItsApproval() {
+    Recovery recovery = Recovery.ofSomeNode(sandbox);
+    String run =
+        new Proposals(sandbox)
+            .start("kubectl get node %1$s\nkubectl cordon %1$s".formatted(recovery.node()));
+    recovery.awaitApprovalRequest(run);
+    List<String> actions = List.of("kubernetes.get", "kubernetes.cordon");
+    try (Frontend temporal = new Frontend(sandbox)) {
+      sandbox.killWorker();
+      temporal.interpret(
+          run,
+          actions.stream()
+              .map(action ->
+                  Map.entry(
+                      action,
+                      TasukiData.converter()
+                          .toPayload(
+                              tree(
+                                  temporal.activityInput(run, ActionPhase.LOOK.activityOf(action))))
+                          .orElseThrow()))
+              .toList());
+      sandbox.startWorker();
+      actions.forEach(action ->
+          new WrittenBySandbox(sandbox)
+              .awaitLine("logs", "TSK323: " + action + " of run", run, "before its approval"));
+      temporal.delete(run);
+    }
+    recovery.assertUntouched();
   }
 
   @Test

@@ -4,8 +4,10 @@ import dev.tasuki.catalogue.aws.CallAws;
 import dev.tasuki.configuration.binding.SortedMaps;
 import dev.tasuki.runs.signed.Person;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * One rule of {@code policy.one-off}: who may propose which steps on which targets, and who
@@ -28,9 +30,18 @@ public record OneOffRule(
     SortedMap<String, Scripts> runners,
     List<String> approvers,
     boolean breakGlass) {
-  /** Their previews show the present value of any field that the proposer names. */
-  public static final List<String> SHOWING_FIELDS =
-      List.of("kubernetes.apply", "kubernetes.patch", "kubernetes.set-field");
+  /**
+   * The changes whose previews show any field or file that the proposer names, each with the read
+   * that a rule must therefore allow too.
+   */
+  public static final SortedMap<String, String> REVEALING =
+      SortedMaps.copyOf(
+          new TreeMap<>(
+              Map.of(
+                  "kubernetes.apply", "kubernetes.get",
+                  "kubernetes.patch", "kubernetes.get",
+                  "kubernetes.set-field", "kubernetes.get",
+                  "git.commit", "git.read")));
 
   public OneOffRule {
     who = List.copyOf(who);

@@ -16,8 +16,6 @@ import java.util.Optional;
 
 /** Reads a rule of {@code policy.one-off}. */
 final class OneOffRuleReader {
-  private static final String GET = "kubernetes.get";
-
   private static final ValueForm<String> OPERATION =
       ValueForms.matching(
           "[a-z][a-z0-9-]{1,62} (?:\\*|[A-Z][A-Za-z0-9]{0,126}\\*?)",
@@ -43,14 +41,14 @@ final class OneOffRuleReader {
             in.requiredValues("approvers", ValueForms.declared(Kind.GROUP)),
             in.yaml().bool("break-glass").orElse(false));
     in.refuseEmpty("approvers", Text.of("policy.no-approver"), Text.of("policy.no-approver.hint"));
-    OneOffRule.SHOWING_FIELDS.stream()
-        .filter(action -> rule.allowsAction(action) && !rule.allowsAction(GET))
-        .findFirst()
-        .ifPresent(action ->
-            in.refuse(
-                "actions",
-                Text.of("one-off.rule.shows-fields", action),
-                Text.of("one-off.rule.shows-fields.hint")));
+    OneOffRule.REVEALING.forEach((change, read) -> {
+      if (rule.allowsAction(change) && !rule.allowsAction(read)) {
+        in.refuse(
+            "actions",
+            Text.of("one-off.rule.revealing", change),
+            Text.of("one-off.rule.revealing.hint", read));
+      }
+    });
     return rule;
   }
 

@@ -45,7 +45,7 @@ record AllowedCalls(OneOffRule rule, Map<String, Runner> runners, String step) {
       throw unlisted(action, "actions");
     }
     // Even a masked preview says whether a guessed value is the present one.
-    if (OneOffRule.SHOWING_FIELDS.contains(action) && "Secret".equals(with.get("kind"))) {
+    if (OneOffRule.REVEALING.containsKey(action) && "Secret".equals(with.get("kind"))) {
       throw OneOffBounds.refused(Text.of("one-off.changes-secret", step));
     }
     if (OneOffShape.texts(with).anyMatch(SECRET.asMatchPredicate())) {

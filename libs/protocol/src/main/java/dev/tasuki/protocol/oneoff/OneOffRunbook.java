@@ -74,6 +74,8 @@ public final class OneOffRunbook {
                       LiteralInputs.loaded(List.of(List.of(file))).getFirst().getFirst(),
                       with -> completed(with, rule, language)),
                   bounds.catalogue());
+          // The checker's advice on a construct that is not allowed would lead the author astray.
+          result.asked().forEach(parsed -> OneOffShape.checkKeys(parsed.definition()));
           if (result.runbooks().isEmpty()) {
             throw unsound(result.problems());
           }

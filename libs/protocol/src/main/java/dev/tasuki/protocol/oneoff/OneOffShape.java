@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +34,9 @@ final class OneOffShape {
   /** Ties a change to the very object that an earlier step has read. */
   private static final String UID = "uid";
 
+  /** Makes a change depend on the present value, and chooses nothing. */
+  private static final String FROM = "from";
+
   private OneOffShape() {}
 
   /**
@@ -42,8 +46,7 @@ final class OneOffShape {
    */
   static Step.Group gatedSteps(PinnedRunbook runbook) {
     RunbookDefinition definition = runbook.definition();
-    Outline outline = Outline.of(definition);
-    List<PlacedStep> top = outline.whole().inside();
+    List<PlacedStep> top = Outline.of(definition).whole().inside();
     if (top.size() != 1
         || !(top.getFirst().step() instanceof Step.Group gated)
         || gated.gate().filter(gate -> isLiteral(gate.ask().text())).isEmpty()
@@ -55,32 +58,70 @@ final class OneOffShape {
         || !runbook.runbooks().isEmpty()) {
       throw OneOffBounds.refused(Text.of("one-off.not-one-gate"));
     }
-    List<PlacedStep> inside = outline.placedSteps().stream().skip(1).toList();
+    List<PlacedStep> inside = inside(definition);
     if (inside.size() > MOST_STEPS) {
       throw OneOffBounds.refused(Text.of("one-off.too-many-steps", inside.size(), MOST_STEPS));
     }
-    inside.forEach(OneOffShape::check);
+    checkKeys(definition);
+    inside.forEach(OneOffShape::checkInputs);
     return gated;
   }
 
-  private static void check(PlacedStep placed) {
-    Step step = placed.step();
-    Optional<String> key = foreignKey(step);
-    if (key.isPresent()) {
-      throw OneOffBounds.refused(Text.of("one-off.key", label(step), key.get()));
-    }
-    if (step instanceof Step.Action action) {
-      action
-          .with()
-          .forEach((input, value) -> {
-            if (!isKnownInAdvance(placed, action, input, value)) {
-              throw OneOffBounds.refused(Text.of("one-off.computed-input", label(step), input));
-            }
-          });
-      if (lacksNotice(action.action(), action.with())) {
-        throw OneOffBounds.refused(Text.of("one-off.files-unnoticed", label(step)));
+  /** Refuses the constructs that no one-off run has. It needs no more than a parsed definition. */
+  static void checkKeys(RunbookDefinition definition) {
+    for (PlacedStep placed : inside(definition)) {
+      Optional<String> key = foreignKey(placed.step());
+      if (key.isPresent()) {
+        throw OneOffBounds.refused(Text.of("one-off.key", label(placed.step()), key.get()));
       }
     }
+  }
+
+  private static List<PlacedStep> inside(RunbookDefinition definition) {
+    return Outline.of(definition).placedSteps().stream().skip(1).toList();
+  }
+
+  private static void checkInputs(PlacedStep placed) {
+    if (placed.unwinding() && !repeatsItsChange(placed)) {
+      throw OneOffBounds.refused(
+          Text.of("one-off.other-undo", label(placed.around().orElseThrow().step())));
+    }
+    if (!(placed.step() instanceof Step.Action action)) {
+      return;
+    }
+    action
+        .with()
+        .forEach((input, value) -> {
+          if (!isKnownInAdvance(placed, action, input, value)) {
+            throw OneOffBounds.refused(Text.of("one-off.computed-input", label(action), input));
+          }
+        });
+    if (lacksNotice(action.action(), action.with())) {
+      throw OneOffBounds.refused(Text.of("one-off.files-unnoticed", label(action)));
+    }
+  }
+
+  /**
+   * An author can make a run fail, and an undo counts neither towards the risk nor among the
+   * effects that approvers see. So it is a script, which they see in full, or it repeats its change
+   * with the values that the change has replaced.
+   */
+  private static boolean repeatsItsChange(PlacedStep placed) {
+    if (!(placed.step() instanceof Step.Action undo)
+        || !(placed.around().orElseThrow().step() instanceof Step.Action change)
+        || !undo.action().equals(change.action())) {
+      return false;
+    }
+    Pattern replaced =
+        Pattern.compile(
+            "\\$\\{steps\\." + Pattern.quote(change.name()) + "(?:\\.\\w+)+(?:\\(\\))?}");
+    return ScriptRules.applyTo(undo.action())
+        || (undo.with().keySet().containsAll(change.with().keySet())
+            && undo.with().entrySet().stream()
+                .allMatch(input ->
+                    input.getKey().equals(FROM)
+                        || input.getValue().equals(change.with().get(input.getKey()))
+                        || replaced.matcher(input.getValue().toString()).matches()));
   }
 
   /** The key by which the step is more than an action, a group, a wait or an assertion. */
@@ -93,6 +134,7 @@ final class OneOffShape {
             || step instanceof Step.Group
             || step instanceof Step.Wait
             || step instanceof Step.Assert));
+    keys.put("when", step.head().when().isPresent());
     keys.put("gate", cover.gate().isPresent());
     keys.put("guards", !cover.guards().isEmpty());
     keys.put("lock", !cover.allLocks().isEmpty());
@@ -103,7 +145,6 @@ final class OneOffShape {
     return keys.entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey).findFirst();
   }
 
-  /** The undo of an action may need what was read before its change. */
   private static boolean isKnownInAdvance(
       PlacedStep placed, Step.Action step, String input, Object value) {
     if (ScriptRules.applyTo(step.action())) {

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,7 +57,7 @@ class OneOffBoundsTest {
             root: { run-as: root }
             app: { run-as: app, approved-reads: true, secrets: [db, vault] }
           secrets: { db: env:DB, vault: env:VAULT }
-          runbooks: [other-runbook]
+          runbooks: []
           targets: [prod]
       policy:
         gates: [{ approvers: ["@owner"] }]
@@ -71,7 +72,7 @@ class OneOffBoundsTest {
         one-off:
           - who: ["@sre", "api:holmes"]
             targets: [prod]
-            actions: [http.probe, aws.iam.*]
+            actions: [kubernetes.scale, aws.iam.*]
             operations: [autoscaling SetDesiredCapacity, ec2 Describe*]
             runners: { hosts: { identity: app, secrets: [db] } }
             approvers: ["@sre", "@dba"]
@@ -187,19 +188,50 @@ class OneOffBoundsTest {
           { action: script.read, with: { runner: hosts, script: id } } | claims to read
           { action: script.read, with: { runner: elsewhere, script: id } } | "runners"
           { action: script.preview, with: { runner: hosts, script: id } } | script.preview
-          { id: it, action: script.run, with: { runner: hosts, script: id }, undo: [{ action: dns.lookup, with: { name: example.com } }] } | needs "dns.lookup"
+          { id: it, action: script.run, with: { runner: hosts, script: id }, undo: [{ action: dns.lookup, with: { name: example.com } }] } | The undo of "it"
+          { id: it, action: script.run, with: { runner: hosts, script: id }, undo: [{ id: back, action: script.run, with: { runner: elsewhere, script: id } }] } | "runners"
+          { id: it, action: script.run, with: { runner: hosts, script: [5], env: 5 }, undo: { none: No. } } | Line 2 of the steps
+          { when: "true", wait: 5s } | uses "when"
           { id: it, action: script.run, with: { runner: hosts, script: id }, undo: { none: No. }, risk: dangerous } | uses "risk"
           { target: other, steps: [{ wait: 5s }] } | uses "target"
           { id: it, gate: Really?, action: script.run, with: { runner: hosts, script: id }, undo: { none: No. } } | uses "gate"
           { lock: mine, steps: [{ wait: 5s }] } | uses "lock"
           { steps: [{ wait: 5s }], finally: [{ wait: 5s }] } | uses "finally"
           { id: it, foreach: { in: "[1]", as: one }, steps: [{ wait: 5s }] } | uses "foreach"
-          { run: node-replace } | Line 2 of the steps
+          { run: node-replace } | uses "run"
           { action: aws.call, with: { service: ec2, operation: DescribeInstances, params: { instanceIds: ["${steps.look.reservations[0].ownerId}"] } } } | is computed
           { action: aws.call, with: { service: ec2, operation: DescribeInstances, params: { instanceIds: [secret:env/KEY] } } } | refers to a secret
           """)
   void aStepOutsideTheRuleIsRefusedWithItsReason(String step, String refusal) {
     assertThatThrownBy(() -> made(READ + "- " + step)).hasMessageContaining(refusal);
+  }
+
+  @Test
+  void anUndoTakesWhatDiffersFromTheResultOfItsChange() throws IOException {
+    String steps =
+        """
+        - id: up
+          action: kubernetes.scale
+          with: { kind: Deployment, namespace: shop, name: api, replicas: 6 }
+          undo:
+            - id: down
+              action: kubernetes.scale
+              with: { kind: Deployment, namespace: shop, name: NAME, from: 6, replicas: COUNT }
+        """;
+    OneOffBounds bounds = OneOffBounds.of(configuration(RULES));
+    Target cluster = new Target("prod", "cluster", "prod", "", "production", "@sre");
+    BiFunction<String, String, OneOffRunbook> made =
+        (name, replicas) ->
+            OneOffRunbook.of(
+                bounds,
+                Proposer.of(AIKO),
+                cluster,
+                steps.replace("NAME", name).replace("COUNT", replicas),
+                Locale.ENGLISH);
+    String previous = "'${steps.up.previous.value()}'";
+    assertThat(made.apply("api", previous).approvers()).contains("@sre");
+    assertThatThrownBy(() -> made.apply("orders", previous)).hasMessageContaining("The undo of");
+    assertThatThrownBy(() -> made.apply("api", "0")).hasMessageContaining("The undo of");
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.Allowance;
 import dev.tasuki.configuration.policy.Freeze;
 import dev.tasuki.configuration.policy.OnCallSchedule;
+import dev.tasuki.configuration.policy.OneOffRule;
 import dev.tasuki.configuration.policy.People;
 import dev.tasuki.configuration.policy.Policy;
 import dev.tasuki.protocol.doctor.Sharing;
@@ -89,7 +90,27 @@ final class SharedRules {
   }
 
   static Sharing may(Policy policy) {
-    return of(each(policy.may(), SharedRules::allowance));
+    List<Object> parts = new ArrayList<>(List.of(each(policy.may(), SharedRules::allowance)));
+    // The first rule that allows a one-off run names its approvers, so their order counts.
+    policy.oneOff().forEach(rule -> parts.add(oneOff(rule)));
+    return of(parts.toArray());
+  }
+
+  private static List<?> oneOff(OneOffRule rule) {
+    return List.of(
+        set(rule.who()),
+        set(rule.targets()),
+        set(rule.actions()),
+        set(rule.operations()),
+        each(
+            rule.runners().entrySet(),
+            it ->
+                List.of(
+                    it.getKey(),
+                    it.getValue().identity().orElse(""),
+                    set(it.getValue().secrets()))),
+        set(rule.approvers()),
+        rule.breakGlass());
   }
 
   private static List<?> allowance(Allowance rule) {
