@@ -44,14 +44,17 @@ class HandlerContractsTest {
         case ValueType.Listing list ->
             example.put(input.name(), List.of(list.of() instanceof ValueType.Int ? 1L : "one"));
         case ValueType.Mapping map -> example.put(input.name(), new TreeMap<String, Object>());
-        case ValueType.Structure structure ->
+        case ValueType.Structure _ ->
             example.put(
                 input.name(),
-                structure.fields().stream()
+                input.fields().stream()
                     .collect(
                         Collectors.toMap(
                             field -> field.name(),
-                            field -> field.type() instanceof ValueType.Listing ? List.of() : "")));
+                            field ->
+                                field.type() instanceof ValueType.Listing
+                                    ? List.of()
+                                    : field.example())));
         case ValueType other -> example.put(input.name(), input.example());
       }
     }

@@ -12,8 +12,8 @@ import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.aws.state.ComposedRead;
-import dev.tasuki.catalogue.script.ReadScript;
 import dev.tasuki.catalogue.script.RunScript;
+import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.catalogue.value.AnswerCompletion;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.expression.Bindings;
@@ -143,7 +143,7 @@ class ContractsTest {
       } else {
 
         assertThat(facts.inverse()).isInstanceOf(Inverse.NotNeeded.class);
-        boolean isScript = facts.action().equals(ReadScript.NAME);
+        boolean isScript = ScriptRules.reads(facts.action());
         assertThat(facts.repeat()).isEqualTo(isScript ? RunScript.CONTRACT.repeat() : Repeat.SAFE);
         assertThat(facts.boundByApproval()).isEqualTo(isScript);
         assertThat(facts.schema().targetFields().isEmpty()).isEqualTo(!isScript);
