@@ -51,8 +51,12 @@ public final class Previews {
 
   /** A failure that would hold the step leads to a request for what remains instead. */
   boolean renewAfterFailure(Node node, Text why) {
-    return run.ends.afterFailure(node) == OnFailure.HOLD
-        && renew(node, Text.of("preview.after-failure", why));
+    if (run.ends.afterFailure(node) != OnFailure.HOLD
+        || !renew(node, Text.of("preview.after-failure", why))) {
+      return false;
+    }
+    run.step(node).say(why.cut(LONGEST_REASON));
+    return true;
   }
 
   /** Goes back to the preview unless it is still unused, and returns whether it has done so. */
@@ -155,7 +159,7 @@ public final class Previews {
       // The script may do more than its preview shows, so a responder has to see the failure.
       step.calls.forgetFailure();
       use(node);
-      Text why = Text.join(" ", step.detail(), Text.of("preview.nothing-left"));
+      Text why = Text.of("preview.failed-but-complete", step.detail());
       run.ends.fail(node, RunbookError.SCRIPT_FAILED, why, StepState.FAILED);
     } else {
       step.tries.succeed(true);
