@@ -44,7 +44,7 @@ public final class AssetRoutes {
     return asset(request, "image/svg+xml", ICON);
   }
 
-  /** During an upgrade, a starter may be asked for the version of another. */
+  /** A page that was opened before an upgrade asks for the version of that time. */
   private static HttpResponse<?> asset(HttpRequest<?> request, String type, String text) {
     boolean own = VERSION.equals(request.getParameters().get("v"));
     return HttpResponse.ok(text.getBytes(StandardCharsets.UTF_8))

@@ -577,6 +577,8 @@ final class ScriptStepTest {
                 .map(ContractSchema.Input::name)
                 // A file is uploaded when a run starts, so a retry has no other to give.
                 .filter(name -> !name.equals(RunScript.FILES))
+                // A preview comes only from its own step.
+                .filter(name -> !name.equals(RunScript.PREVIEW))
                 .toList());
   }
 }

@@ -20,7 +20,6 @@ public record SharedCall(List<ActionCall> calls, SortedMap<String, String> code)
   /** The inputs of a script that hold code. */
   public static final List<String> CODE = List.of("script", "probe");
 
-  /** An earlier release finds no action of such a name, and so does nothing. */
   private static final String PREFIX = "tasuki.shared/";
 
   public SharedCall {

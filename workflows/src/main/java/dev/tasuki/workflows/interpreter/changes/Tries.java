@@ -51,7 +51,7 @@ public final class Tries {
 
   public Tries() {}
 
-  /** Releases up to 0.5.0 store only the three flags, and read only those during an upgrade. */
+  /** Releases up to 0.5.0 have stored only the three flags. */
   @JsonCreator
   Tries(
       @JsonProperty("began") boolean began,

@@ -10,8 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * The changes of a run, in the order in which they began. The rollback, the result, the views and
- * the journal's last entry read it. Each try is stored with its step, where a worker of an earlier
- * release looks for it during an upgrade.
+ * the journal's last entry read it. Each try is stored with its step.
  */
 public record ChangeList(RunMemory memory, StepTree tree) {
   /** A step of the body that may have changed something, or a child run that has left changes. */
