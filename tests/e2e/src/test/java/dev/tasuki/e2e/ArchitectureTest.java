@@ -132,7 +132,7 @@ final class ArchitectureTest {
                 .filter(call -> !call.getOriginOwner().equals(call.getTargetOwner()))
                 .map(call -> call.getOriginOwner().getSimpleName())
                 .distinct())
-        .containsExactlyInAnyOrder("CoveredStep", "IncidentLanes", "IncidentRun", "Signatures");
+        .containsExactlyInAnyOrder("IncidentLanes", "IncidentRun", "Signatures");
   }
 
   /** Code that reads the shipped catalogue does not see a team's plug-ins and workflows. */
