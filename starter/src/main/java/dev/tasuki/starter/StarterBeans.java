@@ -19,6 +19,7 @@ import dev.tasuki.starter.breaker.Breakers;
 import dev.tasuki.starter.breaker.TemporalBreakers;
 import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.file.FileUploads;
+import dev.tasuki.starter.file.SecretFileSweep;
 import dev.tasuki.starter.health.OverviewGauges;
 import dev.tasuki.starter.health.Readiness;
 import dev.tasuki.starter.health.SourceHealth;
@@ -313,6 +314,7 @@ final class StarterBeans {
       SocketWatch socket,
       HistoryProtection protection,
       RestoreWatch restore,
+      SecretFileSweep secretFiles,
       AlertHeartbeats heartbeats,
       AlertPolls polls,
       Secrets secrets,
@@ -328,6 +330,7 @@ final class StarterBeans {
         socket,
         protection,
         restore,
+        secretFiles,
         heartbeats,
         polls,
         new Ways(configuration, Outbound.of(configuration.outbound(), secrets), Locale.ENGLISH),

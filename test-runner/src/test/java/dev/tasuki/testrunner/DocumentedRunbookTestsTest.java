@@ -89,6 +89,26 @@ final class DocumentedRunbookTestsTest {
   }
 
   @Test
+  void theAnswerOfASecretFileIsSecret(@TempDir Path folder) throws Exception {
+    saveFilesOf("write/files.md", folder);
+    String test =
+        """
+        test: renew-keystore
+        cases:
+          - name: the keystore is installed
+            answers:
+              make: { outputs: { store: { $file: a.p12, content: key } } }
+            responders: [{ at: install, by: hanako, approve: true }]
+            expect:
+              outcome: done
+              inputs:
+                install: { files: { STORE: { $file: a.p12, content: key, secret: true } } }
+        """;
+
+    assertPasses(Files.writeString(folder.resolve("renew-keystore.test.yaml"), test));
+  }
+
+  @Test
   void aTestGivesAndExpectsFiles(@TempDir Path folder) throws Exception {
     saveFilesOf("write/files.md", folder);
     Path cases = folder.resolve("import-orders.test.yaml");

@@ -49,7 +49,7 @@ record LocalSettings(RunFileCommand command, RunFolder folder) {
             clusters(run.target()),
             run.target().account(),
             aborting);
-    for (String name : List.of("data/evidence", "data/journal", "logs")) {
+    for (String name : List.of(RunFolder.PAYLOADS, "data/journal", "logs")) {
       SecretFile.folder(folder.resolve(name));
     }
     String keyless = generated(temporalPort);

@@ -40,7 +40,8 @@ record ReturnedFiles(RunFileCommand command, Terminal screen, Api api) {
   private void saveIn(List<RunView> runs, Optional<Path> folder) {
     for (RunView run : runs) {
       FileDownloads downloads = new FileDownloads(api, screen, run.id());
-      List<RunFile> files = downloads.list().stream().filter(it -> !it.step().isEmpty()).toList();
+      List<RunFile> files =
+          downloads.list().stream().filter(it -> !it.step().isEmpty() && !it.secret()).toList();
       if (folder.isPresent()) {
         // A child's id is that of its parent, followed by the step that has started it.
         String child = run.id().substring(runs.getFirst().id().length()).replaceFirst("^:", "");

@@ -6,6 +6,8 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.cli.install.FirstSecrets;
+import dev.tasuki.runs.file.StoredSecretFiles;
+import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.yaml.FolderOnDisk;
 import dev.tasuki.values.yaml.PackedFolder;
@@ -31,6 +33,7 @@ import java.util.stream.Stream;
  */
 final class RunFolder implements AutoCloseable {
   static final String RECORD = "record.txt";
+  static final String PAYLOADS = "data/evidence";
 
   private static final String SAVED = "run.json";
   private static final String RUN_ID = "run-id";
@@ -175,6 +178,10 @@ final class RunFolder implements AutoCloseable {
 
   /** After this, the same command starts a new run. */
   void end(String record, String result) throws IOException {
+    // The starter, which does this on a server, ends with the command.
+    for (StoredSecretFiles files : StoredSecretFiles.in(new PayloadFolder(resolve(PAYLOADS)))) {
+      files.delete();
+    }
     write(RECORD, record);
     write(RESULT, result);
   }

@@ -51,8 +51,8 @@ public record FileDownloads(Api api, Terminal terminal, String run) {
    */
   public void save(List<RunFile> files, Path folder) {
     for (RunFile file : files) {
-      if (file.reference().secret()) {
-        line(Text.of("attachment.secret-not-served", file.name()));
+      if (file.secret()) {
+        line(Text.of("cli.files.secret", file.name()));
         continue;
       }
       byte[] content = content(file);

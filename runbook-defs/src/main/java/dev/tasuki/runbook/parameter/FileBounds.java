@@ -12,8 +12,11 @@ public final class FileBounds {
 
   /** The most bytes that a file for this parameter may have. */
   public static long most(Parameter parameter) {
-    return Math.min(
-        FileReference.MOST_BYTES, parameter.max().map(FileBounds::bytes).orElse(Long.MAX_VALUE));
+    return Math.min(FileReference.MOST_BYTES, declaredMost(parameter));
+  }
+
+  private static long declaredMost(Parameter parameter) {
+    return parameter.max().map(FileBounds::bytes).orElse(Long.MAX_VALUE);
   }
 
   /** What was expected instead; empty if the file fits. */
@@ -22,8 +25,10 @@ public final class FileBounds {
     if (file.size() < least) {
       return Optional.of(Text.of("expected.uploaded-file.least", least));
     }
-    if (file.size() > most(parameter)) {
-      return Optional.of(Text.of("expected.uploaded-file.most", most(parameter)));
+    // A parent can pass on a secret file, to which the limit of uploads does not apply.
+    long most = file.secret() ? declaredMost(parameter) : most(parameter);
+    if (file.size() > most) {
+      return Optional.of(Text.of("expected.uploaded-file.most", most));
     }
     return parameter
         .pattern()

@@ -39,12 +39,13 @@ record CaseFiles(FilesBeside beside, Problems problems) {
         MappingReader.of(map, Text.of("attachment.subject"), problems).orElseThrow();
     Optional<Scalar> name = reader.requireScalar(KEY);
     Optional<String> content = reader.scalar("content").map(Scalar::text);
+    boolean secret = reader.bool("secret").orElse(false);
     reader.done();
-    String written =
+    FileReference file =
         FileReference.of(
-                name.map(Scalar::text).orElse(""),
-                content.or(() -> name.flatMap(this::read)).orElse("").getBytes(UTF_8))
-            .written();
+            name.map(Scalar::text).orElse(""),
+            content.or(() -> name.flatMap(this::read)).orElse("").getBytes(UTF_8));
+    String written = (secret ? file.secretInTests() : file).written();
     return map.entry(KEY).orElseThrow().key().rewritten(written, written);
   }
 

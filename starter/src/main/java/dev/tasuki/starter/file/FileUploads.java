@@ -74,6 +74,11 @@ public final class FileUploads {
   public void check(Person person, RunStart start, Predicate<String> mayView) {
     for (RunFile given : RunFile.among(start.parameters())) {
       FileReference file = given.reference();
+      if (file.secret()) {
+        throw new RunbookException(
+            RunbookError.PARAMETER_INVALID,
+            Text.of("attachment.secret-as-parameter", given.field(), file.name()));
+      }
       boolean allowed =
           start.alert().isEmpty()
               && (store.isHeldBy(file, FileHolder.uploader(person.name()))

@@ -81,7 +81,7 @@ public final class RunFiles {
 
   /** The content of a file that {@link #find} has returned, unless it is secret. */
   public byte[] content(RunFile file) {
-    if (file.reference().secret()) {
+    if (file.secret()) {
       throw new RunbookException(
           RunbookError.NOT_ALLOWED, Text.of("attachment.secret-not-served", file.name()));
     }

@@ -16,6 +16,7 @@ import dev.tasuki.protocol.doctor.outbound.Ways;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.starter.alert.heartbeat.AlertHeartbeats;
 import dev.tasuki.starter.alert.heartbeat.AlertPolls;
+import dev.tasuki.starter.file.SecretFileSweep;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.pause.SwitchesWatch;
 import dev.tasuki.starter.run.restore.RestoreWatch;
@@ -61,6 +62,7 @@ public final class Readiness implements AutoCloseable {
   private final SwitchesWatch switches;
   private final SocketWatch socket;
   private final RestoreWatch restore;
+  private final SecretFileSweep secretFiles;
   private final AlertHeartbeats heartbeats;
   private final AlertPolls polls;
   private final List<ExpiryCheckup> expiries;
@@ -76,6 +78,7 @@ public final class Readiness implements AutoCloseable {
       SocketWatch socket,
       HistoryProtection protection,
       RestoreWatch restore,
+      SecretFileSweep secretFiles,
       AlertHeartbeats heartbeats,
       AlertPolls polls,
       Ways ways,
@@ -83,6 +86,7 @@ public final class Readiness implements AutoCloseable {
     this.source = new SourceHealth(runbooks, configuration);
     this.polls = polls;
     this.restore = restore;
+    this.secretFiles = secretFiles;
     this.heartbeats = heartbeats;
     this.expiries = List.copyOf(expiries);
     this.sharing = sharing;
@@ -173,6 +177,7 @@ public final class Readiness implements AutoCloseable {
             switches.warning().stream(),
             socket.problem().stream(),
             restore.warning().stream(),
+            secretFiles.warning().stream(),
             heartbeats.problems().stream(),
             polls.problems().stream())
         .flatMap(Function.identity())

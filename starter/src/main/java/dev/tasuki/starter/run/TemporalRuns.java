@@ -107,9 +107,13 @@ public final class TemporalRuns {
   /** Whether there is a workflow of this id, open or closed. */
   public RunPresence presence(String id) {
     try {
-      return describe(id).getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING
-          ? RunPresence.OPEN
-          : RunPresence.OVER;
+      return switch (describe(id).getStatus()) {
+        case WORKFLOW_EXECUTION_STATUS_RUNNING,
+            WORKFLOW_EXECUTION_STATUS_PAUSED,
+            WORKFLOW_EXECUTION_STATUS_CONTINUED_AS_NEW ->
+            RunPresence.OPEN;
+        default -> RunPresence.OVER;
+      };
     } catch (RunbookException e) {
       if (e.error() == RunbookError.RUN_UNKNOWN) {
         return RunPresence.NONE;

@@ -2286,6 +2286,7 @@ components:
         name: { type: string }
         size: { type: integer, format: int64 }
         digest: { type: string }
+        secret: { type: boolean, description: "If true, it cannot be downloaded, and is deleted when its run ends." }
     UploadAnswer:
       type: object
       properties:

@@ -1,5 +1,6 @@
 package dev.tasuki.activities.script.run;
 
+import com.google.common.collect.Iterables;
 import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.script.CarriedFile;
 import dev.tasuki.activities.script.ReturnedFile;
@@ -19,6 +20,7 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.FileReference;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
@@ -34,6 +36,7 @@ public final class ScriptFiles {
   private static final int AT_ONCE = 8;
 
   private static final Duration BETWEEN_TRIES = Duration.ofMillis(100);
+  private static final Duration TO_REPORT = Duration.ofSeconds(10);
 
   private final FileStore store;
   private final Journal journal;
@@ -84,7 +87,10 @@ public final class ScriptFiles {
   private CarriedFile secret(String variable, FileReference file, Attempt attempt) {
     return secretsOf(attempt)
         .find(file)
-        .map(content -> new CarriedFile(content.plain(), content.parts()))
+        .map(content ->
+            new CarriedFile(
+                content.plain(),
+                Iterables.transform(content.parts(), part -> inTime(part, attempt))))
         .orElseThrow(() ->
             new RunbookException(
                 RunbookError.NOT_ALLOWED,
@@ -99,14 +105,24 @@ public final class ScriptFiles {
   /** The same for a secret file, whose pieces are stored as {@code fetch} passes them on. */
   FileReference keepSecret(
       Attempt attempt, String place, ReturnedFile file, Consumer<Consumer<byte[]>> fetch) {
-    SecretFiles.Writer writer = secretsOf(attempt).writer();
-    fetch.accept(writer::add);
+    SecretFiles.Writer writer = secretsOf(attempt).writer(attempt.call().run());
+    fetch.accept(piece -> writer.add(inTime(piece, attempt)));
     return list(attempt, place, file.output(), writer.finish(file.path()));
   }
 
   private SecretFiles secretsOf(Attempt attempt) {
-    RunReference root = root(attempt);
-    return new SecretFiles(store, root.workflowId(), root.firstRunId());
+    List<RunReference> waiting = attempt.call().lineage().under();
+    return new SecretFiles(
+        store, root(attempt), waiting.isEmpty() ? attempt.call().run() : waiting.getLast());
+  }
+
+  /** Ends a long transfer once its attempt is cancelled, or is about to time out unexplained. */
+  private static byte[] inTime(byte[] piece, Attempt attempt) {
+    attempt.pause(Duration.ZERO);
+    if (attempt.timeLeft().compareTo(TO_REPORT) < 0) {
+      throw new RunbookException(RunbookError.TARGET_TRANSIENT, Text.of("attachment.too-slow"));
+    }
+    return piece;
   }
 
   /** Adds a stored file to the list of those that the run has returned, and to the journal. */

@@ -6,7 +6,11 @@ import java.util.stream.Collectors;
 
 /** Builds a program for {@code sh} from functions, variables and commands. */
 public final class ShellProgram {
+  /** Twice what dash reads at once. */
+  private static final int PADDING = 16 * 1024;
+
   private final StringBuilder text = new StringBuilder();
+  private String data = "";
 
   public ShellProgram(String... functions) {
     for (String part : functions) {
@@ -41,6 +45,20 @@ public final class ShellProgram {
     return set(variable, value.toMillis() / 10);
   }
 
+  /**
+   * Like {@link #set}, for one large value of ASCII. bash reads its program from a pipe byte by
+   * byte, so the value follows the program. Other shells read ahead, but not beyond the padding.
+   */
+  ShellProgram setLarge(String variable, String value) {
+    if (value.length() < PADDING) {
+      return set(variable, value);
+    }
+    data = "#".repeat(PADDING) + "\n" + value;
+    return add("read -r _ <&5 || exit 2")
+        .add("%s=$(head -c %d <&5)".formatted(variable, value.length()))
+        .add("[ \"${#%s}\" = %d ] || exit 2".formatted(variable, value.length()));
+  }
+
   public ShellProgram add(String command) {
     text.append(command).append('\n');
     return this;
@@ -51,6 +69,7 @@ public final class ShellProgram {
    * program that is cut short does nothing. Options that a profile has exported are switched off.
    */
   public String text() {
-    return "{ {\nset +aefuvxC\n" + text + "} </dev/null; exit; }\n";
+    String keptInput = data.isEmpty() ? "" : "5<&0 ";
+    return "{ {\nset +aefuvxC\n" + text + "} " + keptInput + "</dev/null; exit; }\n" + data;
   }
 }

@@ -122,7 +122,7 @@ final class ShellRequests {
             .set("_variable", checked(VARIABLE, variable))
             .set("_name", file.name())
             .set("_digest", last ? file.digest().substring("sha256:".length()) : "")
-            .set("_data", Base64.getEncoder().encodeToString(piece)));
+            .setLarge("_data", Base64.getEncoder().encodeToString(piece)));
   }
 
   byte[] sendPiece(Reservation reservation, ReturnedFile file, int number) {

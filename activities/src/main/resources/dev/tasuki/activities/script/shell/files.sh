@@ -61,8 +61,12 @@ send_piece() {
     _path=$_dir/$_path
   fi
   if [ "$_kind" = secret ]; then find_secret; else copy_once; fi &&
-    _size=$(wc -c <"$_file") || return 1
-  _size=${_size##* }
+    _listed=$(LS_BLOCK_SIZE=1 ls -lnL -- "$_file") || return 1
+  # BusyBox's wc would read the whole file for each piece.
+  set -f
+  # shellcheck disable=SC2086
+  set -- $_listed
+  _size=$5
   [ "$_size" -le "$_most" ] || refuse "$_kind-large" "$_output"
   if [ "$(((_number + 1) * _piece))" -ge "$_size" ]; then
     read_sum "$_file" || return 1

@@ -158,6 +158,8 @@ clean_up() {
   for _kept in "${_dir%/*}"/archive.*; do
     [ ! -e "$_kept" ] || find "$_kept" -mtime +0 -exec rm -f {} + 2>/dev/null
   done
-  # A process that the script left behind may be adding a file just now.
-  rm -rf "$_dir" 2>/dev/null || rm -rf "$_dir"
+  rm -rf "$_dir" 2>/dev/null && return
+  # The script may have made a folder read-only, or left a process that adds a file just now.
+  chmod -R u+rwx "$_dir" 2>/dev/null
+  rm -rf "$_dir"
 }

@@ -27,7 +27,7 @@ final class ScriptedExecution {
             outputs.put(name, "secret:run/" + name);
           }
           if (type.asText().endsWith(DeclaredOutput.Type.FILE.word())) {
-            refer(outputs, name);
+            refer(outputs, name, type.asText().endsWith(DeclaredOutput.Type.SECRET_FILE.word()));
           }
         });
   }
@@ -38,14 +38,17 @@ final class ScriptedExecution {
       byte[] text = answer.path("text").asText().getBytes(StandardCharsets.UTF_8);
       answer.put("whole", FileReference.of(Preview.WHOLE_NAME, text).written());
     }
-    refer(answer, "file");
+    refer(answer, "file", false);
     return Json.convert(answer, Preview.class);
   }
 
-  private static void refer(ObjectNode fields, String name) {
+  private static void refer(ObjectNode fields, String name, boolean secret) {
     JsonNode given = fields.path(name);
-    if (given.isTextual() && FileReference.parse(given.asText()).isEmpty()) {
-      fields.put(name, FileReference.of(given.asText(), new byte[0]).written());
+    if (given.isTextual()) {
+      FileReference file =
+          FileReference.parse(given.asText())
+              .orElseGet(() -> FileReference.of(given.asText(), new byte[0]));
+      fields.put(name, (secret ? file.secretInTests() : file).written());
     }
   }
 

@@ -108,12 +108,11 @@ public record RunEntries(
    */
   public static JournalEntry file(
       RunFile file, String run, String runbook, String target, Instant now) {
-    Text what = file.reference().secret() ? file.reference().inWords() : Text.literal(file.name());
+    Text what = file.secret() ? file.reference().inWords() : Text.literal(file.name());
     String title = Text.of("attachment.evidence", what, file.origin()).english();
     String kind = file.step().isEmpty() ? SignedEntries.REQUEST : "evidence";
     // An evidence bundle has the content of whatever is sealed.
-    Map<String, String> named =
-        file.reference().secret() ? Map.of() : Map.of(SEALED, file.digest());
+    Map<String, String> named = file.secret() ? Map.of() : Map.of(SEALED, file.digest());
     return JournalEntry.of(kind, now, "", title, named)
         .about(run, runbook, target, file.step())
         .once(file.id() + file.digest());

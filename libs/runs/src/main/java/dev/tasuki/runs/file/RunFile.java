@@ -15,9 +15,17 @@ import java.util.SortedMap;
  * @param place the host, pod or Job of that script; empty for a parameter
  * @param field the name of the output or the parameter
  * @param size in bytes
+ * @param secret if so, it cannot be downloaded, and is deleted when its run ends
  */
 public record RunFile(
-    String id, String step, String place, String field, String name, long size, String digest) {
+    String id,
+    String step,
+    String place,
+    String field,
+    String name,
+    long size,
+    String digest,
+    boolean secret) {
 
   /** The files that these parameters name, whoever they belong to. */
   public static List<RunFile> among(SortedMap<String, Object> parameters) {
@@ -30,7 +38,14 @@ public record RunFile(
   /** A step that runs again returns its file under the same id. */
   public static RunFile ofOutput(String step, String place, String output, FileReference file) {
     return new RunFile(
-        FileStore.key(step, output), step, place, output, file.name(), file.size(), file.digest());
+        FileStore.key(step, output),
+        step,
+        place,
+        output,
+        file.name(),
+        file.size(),
+        file.digest(),
+        file.secret());
   }
 
   @JsonIgnore

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.signature.HistoryKeys;
+import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
@@ -18,15 +19,21 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 /**
- * The secret files of one outermost run and its children. They lie beside the payloads, so nothing
- * that reads a payload or an ordinary file can find them.
+ * The secret files that a run shares with the runs that wait for it, and for which it waits. They
+ * lie beside the payloads, so nothing that reads a payload or an ordinary file can find them.
  *
  * <p>A file is stored in parts, under a random key of its own. Its head has that key, is written
  * last, and is encrypted with a key that is derived for the run. Without the head, no part can be
- * read.
+ * read. {@link StoredSecretFiles} finds all this again, in order to delete it.
+ *
+ * @param root the run whose start was signed
+ * @param owner the outermost of those runs. It is the root, unless a parent did not wait
  */
-public record SecretFiles(FileStore store, String run, String firstRunId) {
-  static final String FOLDER = "secret-files";
+public record SecretFiles(FileStore store, RunReference root, RunReference owner) {
+  public static final String FOLDER = "secret-files";
+
+  /** Follows the prefix in the name of a note that has the id of a run which needs the files. */
+  static final String NEEDED_BY = "-run";
 
   /**
    * What a file's reference leads to.
@@ -50,7 +57,14 @@ public record SecretFiles(FileStore store, String run, String firstRunId) {
     var _ = keys();
   }
 
-  public Writer writer() {
+  /** Begins a file of this run, which may outlive a terminated owner while it rolls back. */
+  public Writer writer(RunReference run) {
+    store.write(prefix() + NEEDED_BY, owner.workflowId().getBytes(UTF_8));
+    if (!run.workflowId().equals(owner.workflowId())) {
+      store.write(
+          prefix() + NEEDED_BY + "-" + FileStore.key(run.workflowId()),
+          run.workflowId().getBytes(UTF_8));
+    }
     return new Writer();
   }
 
@@ -129,7 +143,16 @@ public record SecretFiles(FileStore store, String run, String firstRunId) {
   }
 
   private String name(String within) {
-    return FOLDER + "/" + FileStore.key(run, firstRunId) + "-" + within;
+    return prefix() + "-" + within;
+  }
+
+  private String prefix() {
+    return FOLDER + "/" + family();
+  }
+
+  private String family() {
+    return FileStore.key(
+        root.workflowId(), root.firstRunId(), owner.workflowId(), owner.firstRunId());
   }
 
   private HistoryKeys keys() {
@@ -143,7 +166,7 @@ public record SecretFiles(FileStore store, String run, String firstRunId) {
 
   /** The codec server decrypts with the history key itself, so it cannot reveal a head. */
   private HistoryKey ofRun(HistoryKey key) {
-    return key.subkey("secret-file/" + firstRunId + "/" + run);
+    return key.subkey("secret-file/" + family());
   }
 
   private static HistoryKey keyOfParts(String text) {

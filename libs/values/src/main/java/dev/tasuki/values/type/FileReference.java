@@ -86,6 +86,11 @@ public record FileReference(String name, long size, String digest) {
     return Text.of("attachment.too-large", safeName(name), MOST_MIB);
   }
 
+  /** The secret file that stands for this one in a runbook's test, where no run has a key. */
+  public FileReference secretInTests() {
+    return new FileReference(name, size, digest.replace("sha256:", KEYED));
+  }
+
   public boolean secret() {
     return digest.startsWith(KEYED);
   }

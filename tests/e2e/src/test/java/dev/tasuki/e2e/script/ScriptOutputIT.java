@@ -50,7 +50,12 @@ final class ScriptOutputIT {
       SshHost host = hosts.start("vault");
       Path runbooks = Files.createDirectory(folder.resolve("runbooks"));
       for (String name :
-          List.of("hand-on.yaml", "take-over.yaml", "add-line.yaml", "apply-plan.yaml")) {
+          List.of(
+              "hand-on.yaml",
+              "take-over.yaml",
+              "add-line.yaml",
+              "apply-plan.yaml",
+              "keep-plan.yaml")) {
         Files.writeString(runbooks.resolve(name), ResourceText.of(getClass(), name));
       }
       String settings =
@@ -61,9 +66,9 @@ final class ScriptOutputIT {
               ssh: { hosts: ["%s"], known-hosts: "%s" }
               identities:
                 deploy: { user: deploy, key: "file:%s" }
-                look: { user: look, key: "file:%s", reads: true }
+                look: { user: look, key: "file:%s", reads: true, secrets: [admin] }
               secrets: { admin: "file:%s" }
-              runbooks: [hand-on, take-over, add-line, apply-plan]
+              runbooks: [hand-on, take-over, add-line, apply-plan, keep-plan]
               targets: [prod-a]
               trust-runbook-authors: true
           """
@@ -77,9 +82,12 @@ final class ScriptOutputIT {
           yaml -> yaml.replace("runbooks: []", "runbooks: [" + runbooks + "]") + settings);
       sandbox.startAsProcess(Application.WORKER);
       sandbox.startStarter();
+      SecretFileStory secretFile = new SecretFileStory(sandbox, host, folder);
+      secretFile.play(ADMIN);
       new FileStory(sandbox, folder).play();
       new PlanStory(sandbox).play();
       rotate(sandbox, host);
+      secretFile.awaitDeletion();
     }
   }
 

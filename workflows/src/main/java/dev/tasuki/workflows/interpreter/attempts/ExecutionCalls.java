@@ -3,6 +3,7 @@ package dev.tasuki.workflows.interpreter.attempts;
 import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.Execution;
+import dev.tasuki.values.type.FileReference;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Outbox;
 import dev.tasuki.workflows.interpreter.context.Run;
@@ -11,6 +12,8 @@ import dev.tasuki.workflows.interpreter.state.ExecutionMemory;
 import dev.tasuki.workflows.interpreter.state.Purpose;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Makes the four calls of an {@link Execution}. {@link Executions} takes their answers. */
 final class ExecutionCalls {
@@ -22,6 +25,9 @@ final class ExecutionCalls {
 
   private static final Duration RESERVE = Duration.ofMinutes(11);
   private static final Duration FOLLOW = Duration.ofMinutes(5);
+
+  /** At this speed, the largest file also comes back within {@link #FOLLOW}. */
+  private static final int BYTES_A_SECOND = 512 * 1024;
 
   /** A release waits for a worker to come back. Its attempts are limited instead of its time. */
   private static final Outbox.Timeouts RELEASE =
@@ -51,8 +57,23 @@ final class ExecutionCalls {
         Purpose.START,
         node.action().action(),
         run.tree.changes(node) ? CallKind.CHANGE : CallKind.START_READ,
-        run.facts(node).attempt(),
+        run.facts(node).attempt().plus(timeToSend(call(node, Execution.Stage.OPEN))),
         "attempt " + run.step(node).calls.total());
+  }
+
+  /**
+   * Only secret files are large enough to count. They are values of a map, such as {@code files}.
+   */
+  private static Duration timeToSend(ActionCall call) {
+    long bytes =
+        call.input().values().stream()
+            .flatMap(
+                input -> input instanceof Map<?, ?> map ? map.values().stream() : Stream.empty())
+            .flatMap(value -> FileReference.parse(value).stream())
+            .filter(FileReference::secret)
+            .mapToLong(file -> Math.min(file.size(), FileReference.MOST_SECRET_BYTES))
+            .sum();
+    return Duration.ofSeconds(bytes / BYTES_A_SECOND);
   }
 
   void follow(Node node) {

@@ -576,6 +576,40 @@ abstract class ShellCases {
     assertFails(() -> fetch(path), RunbookError.TARGET_INVALID, cause);
   }
 
+  @Test
+  void aSecretFileIsPrivateAndNothingOfItStays() {
+    byte[] content = new byte[600_000];
+    startWith(
+        new CarriedFile(FileReference.of("plan", content), () -> content),
+        "cp \"$IN\" \"$TASUKI_FILES/a *\"; echo \"$TASUKI_FILES\"");
+    String files = text(end().stdout()).strip();
+
+    assertThat(fetch(new ReturnedFile("out", files + "/a *", true))).isEqualTo(content);
+    assertThat(succeeds("ls -ld '" + files + "' | grep -q '^drwx--[-S]---'")).isTrue();
+    place.cleanUp(reservation);
+    assertThat(succeeds("test -e '" + files + "'")).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "$PWD/outside, outside $TASUKI_FILES",
+    "outside, outside $TASUKI_FILES",
+    "$TASUKI_FILES/link, outside $TASUKI_FILES",
+    "$TASUKI_FILES/folder/outside, outside $TASUKI_FILES",
+    "$TASUKI_FILES/large, larger than 100 MiB"
+  })
+  void aSecretFileThatWouldStayOrIsTooLargeIsRefused(String path, String cause) {
+    start(
+        """
+        echo a >outside; ln -s "$PWD/outside" "$TASUKI_FILES/link"; ln -s "$PWD" "$TASUKI_FILES/folder"
+        dd if=outside of="$TASUKI_FILES/large" bs=1048576 seek=100; echo "%s"
+        """
+            .formatted(path));
+    ReturnedFile file = new ReturnedFile("out", text(end().stdout()).strip(), true);
+
+    assertFails(() -> fetch(file), RunbookError.TARGET_INVALID, cause);
+  }
+
   private byte[] fetch(String path) {
     return fetch(new ReturnedFile("out", path, false));
   }
