@@ -179,6 +179,8 @@ final class PreviewLayoutsTest {
                 Json.write(ObservedAnswers.Run.of(run, false)),
                 new RunText(new RunText.Style(Locale.ENGLISH, false, ZoneOffset.UTC)).result(run)))
         .allSatisfy(text -> assertThat(text).containsSubsequence("destroyed", "db.a", "+ bucket"));
+    assertThat(new RunText(new RunText.Style(Locale.ENGLISH, false, ZoneOffset.UTC)).result(run))
+        .containsSubsequence("+ bucket", "db.a");
   }
 
   @Test

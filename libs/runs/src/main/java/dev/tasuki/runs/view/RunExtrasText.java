@@ -42,7 +42,10 @@ final class RunExtrasText {
     PreviewCards previews = PreviewCards.ofSteps(view, language);
     if (!previews.cards().isEmpty() && (style.details() || PreviewCards.areResultOf(view))) {
       lines.add("");
-      lines.addAll(new PreviewText(style, view).lines(previews));
+      PreviewText text = new PreviewText(style, view);
+      lines.addAll(text.lines(previews));
+      // The beginning of a long text has left the screen.
+      lines.addAll(text.losses(previews));
     }
     TextColumns answers = new TextColumns();
     view.answers()

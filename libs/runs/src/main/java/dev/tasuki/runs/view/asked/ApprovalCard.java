@@ -121,8 +121,9 @@ public record ApprovalCard(
   private static PreviewCards previews(RunView run, OpenApproval request, Locale language) {
     List<PreviewCards.Source> sources = new ArrayList<>();
     for (CoveredStep step : request.steps()) {
+      Text title = Text.of("asked.preview.title", title(run, step.path(), step.action(), language));
       PreviewFacts.of(step.action(), step.input())
-          .map(it -> new PreviewCards.Source(title(run, step.path(), step.action(), language), it))
+          .map(it -> new PreviewCards.Source(title.in(language), it))
           .ifPresent(sources::add);
     }
     return PreviewCards.of(sources, true, language);

@@ -48,7 +48,7 @@ public record Losses(String label, List<String> names, String rest) {
       for (PreviewCards.Source source : losing) {
         List<String> own = source.change().preview().losses();
         if (turn < own.size() && names.size() < MOST_NAMES) {
-          names.add(VisibleText.ofCode(own.get(turn) + (withStep ? " — " + source.step() : "")));
+          names.add(VisibleText.ofCode(own.get(turn) + (withStep ? " — " + source.title() : "")));
         }
       }
     }

@@ -27,7 +27,7 @@ public record PreviewCard(
     boolean truncated,
     Optional<String> whole) {
 
-  static PreviewCard of(String step, PreviewFacts change, Locale language) {
+  static PreviewCard of(String title, PreviewFacts change, Locale language) {
     Preview preview = change.preview();
     List<String> caution = new ArrayList<>();
     if (preview.forecast()) {
@@ -44,7 +44,7 @@ public record PreviewCard(
       facts.add(Text.of("asked.preview.nothing").in(language));
     }
     return new PreviewCard(
-        Text.of("asked.preview.title", step).in(language),
+        title,
         List.copyOf(caution),
         List.copyOf(facts),
         DiffLine.of(preview.text()),

@@ -20,15 +20,15 @@ import java.util.stream.Stream;
  * @param cards those that destroy something come first
  */
 public record PreviewCards(Optional<Losses> losses, List<PreviewCard> cards) {
-  /** A preview with the title of its step. */
-  record Source(String step, PreviewFacts change) {}
+  /** A preview with its heading, which names its step. */
+  record Source(String title, PreviewFacts change) {}
 
   static PreviewCards of(List<Source> sources, boolean complete, Locale language) {
     return new PreviewCards(
         Losses.of(sources, complete, language),
         sources.stream()
             .sorted(Comparator.comparing(it -> !it.change().destroys()))
-            .map(it -> PreviewCard.of(it.step(), it.change(), language))
+            .map(it -> PreviewCard.of(it.title(), it.change(), language))
             .toList());
   }
 
