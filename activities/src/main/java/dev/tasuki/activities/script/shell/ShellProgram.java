@@ -54,8 +54,8 @@ public final class ShellProgram {
       return set(variable, value);
     }
     data = "#".repeat(PADDING) + "\n" + value;
-    return add("read -r _ <&5 || exit 2")
-        .add("%s=$(head -c %d <&5)".formatted(variable, value.length()))
+    // Another shell reads, because bash seeks back at a fork if its program is a file.
+    return add("%s=$(sh -c 'read -r _ && exec head -c %d' <&5)".formatted(variable, value.length()))
         .add("[ \"${#%s}\" = %d ] || exit 2".formatted(variable, value.length()));
   }
 

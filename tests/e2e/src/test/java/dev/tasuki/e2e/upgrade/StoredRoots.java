@@ -114,6 +114,7 @@ final class StoredRoots {
     files.add("alert list", named("AlertEntry"));
     files.add("alert ends", named("RecentAlerts.AlertEnd"));
     files.add("alert poll", named("PollReport"));
+    files.add("secret file", named("SecretFiles.Head"));
     files.add("snapshot", named("Snapshot"));
     files.add("origin of a copy", Origin.class);
     files.add("server settings", named("LastGoodSettings"));
