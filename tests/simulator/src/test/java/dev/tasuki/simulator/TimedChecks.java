@@ -86,12 +86,16 @@ final class TimedChecks {
     }
   }
 
-  /** A run that was set back may have lost an extension, or have seen its change earlier. */
+  /**
+   * A run that was set back may have lost an extension, or have seen its change earlier. Under a
+   * standing approval, the change may precede every request.
+   */
   void sent(Effect.Request request, Interpreter interpreter) {
     String run = request.step().run();
     if (request.step().undoes().filter(this::isTimed).isEmpty()
         || endedEarly.contains(run)
         || interpreter.memory().endsWithRollback()
+        || scene.standing.isPresent()
         || scene.wasSetBack()) {
       return;
     }
