@@ -71,6 +71,7 @@ final class KeptStoriesTest {
           list-too-long | ''
           abort-after-a-read-that-does-not-fit | close a on, undo a on
           undo-of-a-change-that-fills-the-run | raise a on, lower a r1
+          abort-at-a-finally-that-does-not-fit | raise a on, raise b on
           timed-change-and-a-held-verification | raise a on, open b on, undo b on, undo a on
           timed-change-and-an-unknown-outcome | raise a on, open b on, undo b on, undo a on
           timed-change-edited-meanwhile | raise a on, open b on, undo a on

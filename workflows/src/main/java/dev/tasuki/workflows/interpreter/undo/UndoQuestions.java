@@ -68,6 +68,8 @@ record UndoQuestions(Run run) {
         first.role == Node.Role.FINALLY && run.memory.follows(RuleChange.FINALLY_FITS_ITS_CHANGES);
     if ((first.role != Node.Role.UNDO && !last)
         || step.holds.undoConfirmed()
+        // An abort without a rollback has ended the held step.
+        || (last && step.over() && run.memory.leaves())
         || run.dryRun.on()
         || !run.memory.follows(RuleChange.UNDO_FITS_ITS_CHANGE)) {
       return false;
