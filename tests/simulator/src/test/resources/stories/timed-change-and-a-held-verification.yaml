@@ -1,4 +1,4 @@
-# Nobody answers the held verification before the time is up.
+# Nobody answers the held verification before the extended time is up.
 files:
   first:
     lock: x
@@ -12,3 +12,4 @@ files:
 deviations:
   "first ready store.get #1": refused 1
   "first ready hold waits #1": wait-too-long 12
+  "first sale timed #1": extend 4
