@@ -83,6 +83,7 @@ final class SubjectsTest {
             "locks.Locks",
             "forms.Forms",
             "attempts.Attempts",
+            "attempts.Previews",
             "undo.Unwinder",
             "undo.TimedChanges",
             "holds.HeldSteps",

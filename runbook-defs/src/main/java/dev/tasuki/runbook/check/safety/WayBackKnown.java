@@ -11,11 +11,13 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.TimeLimit;
 import dev.tasuki.runbook.definition.Undo;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.outline.Slot;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -76,6 +78,15 @@ public final class WayBackKnown implements Rule {
           Text.of("timed.inner-gate", node.step().name()),
           Text.of("timed.inner-gate.hint"));
     }
+    for (PlacedStep undo : node.inside(Slot.Kind.UNDO)) {
+      if (overwritesUnseen(undo.step())) {
+        misplaced(
+            subject,
+            gate,
+            Text.of("timed.unseen", undo.step().name()),
+            Text.of("timed.unseen.hint"));
+      }
+    }
     if (lacksUndo(subject, node.step())) {
       subject.error(
           RunbookError.UNDO_MISSING,
@@ -83,6 +94,14 @@ public final class WayBackKnown implements Rule {
           Text.of("timed.no-undo", node.step().name()),
           Text.of("timed.no-undo.hint"));
     }
+  }
+
+  /** No approval of this operation rests on the desired capacity, so no edit of it is noticed. */
+  private static boolean overwritesUnseen(Step step) {
+    return step instanceof Step.Action action
+        && "UpdateAutoScalingGroup".equals(action.with().get("operation"))
+        && action.with().get("params") instanceof Map<?, ?> params
+        && params.containsKey("desiredCapacity");
   }
 
   private static void checkBound(Subject subject, PlacedStep gate) {
