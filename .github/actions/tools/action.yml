@@ -12,6 +12,8 @@ runs:
         mvn -B -q dependency:unpack -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory=.
         echo "$RUNNER_TEMP/apache-maven-3.10.3/bin" >>"$GITHUB_PATH"
     - uses: actions/setup-python@v6
+      with: { python-version-file: tools/programs/ansible/.python-version }
+    - uses: actions/setup-python@v6
       with: { python-version-file: .python-version }
     - uses: actions/setup-go@v6
       with: { go-version: "1.27", cache: false }

@@ -68,6 +68,20 @@ public final class TestTools {
         .orElseGet(() -> tools.fetchedByScript("gitea", "Gitea").resolve("gitea"));
   }
 
+  public static Path fetchOpenTofu(ToolsCache tools) {
+    return tools.fetchedByScript("opentofu", "OpenTofu").resolve("tofu");
+  }
+
+  public static Path fetchTerraform(ToolsCache tools) {
+    return tools.fetchedByScript("terraform", "Terraform").resolve("terraform");
+  }
+
+  /** A Python environment with {@code bin/ansible-playbook}. */
+  public static Path fetchAnsible(ToolsCache tools) {
+    return tools.builtByScript(
+        "ansible", "ansible/build", List.of("requirements.txt", ".python-version"));
+  }
+
   /** The released Temporal server. Building it takes ten minutes or more. */
   public static Path fetchTemporalServer(ToolsCache tools) {
     return tools

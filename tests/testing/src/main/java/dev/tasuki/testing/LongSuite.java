@@ -20,6 +20,7 @@ public final class LongSuite {
   public static final String SCRIPTS = "scripts";
   public static final String SCRIPTS_KUBERNETES = "scripts-kubernetes";
   public static final String SCRIPT_EXAMPLES = "script-examples";
+  public static final String STACKS = "stacks";
   public static final String SHELLS = "shells";
   public static final String GIT = "git";
   public static final String GITOPS = "gitops";

@@ -114,6 +114,27 @@ public final class SshHost {
     var _ = run(script).ofSuccess();
   }
 
+  /** Lets it read a folder of this machine under the same path, until it is restarted. */
+  public void share(Path shared) {
+    String mount = "mkdir -p \"$2\" && mount --bind -o ro \"$1\" \"$2\"";
+    String process = Long.toString(firstProcess());
+    String inside = file(shared.toString()).toString();
+    var _ =
+        ProgramOutput.of(
+                List.of(
+                    "nsenter",
+                    "-t",
+                    process,
+                    "-m",
+                    "sh",
+                    "-c",
+                    mount,
+                    "sh",
+                    shared.toString(),
+                    inside))
+            .ofSuccess();
+  }
+
   /** What its OpenSSH server has logged. */
   public String log() {
     return textOf(folder.resolve(name + ".log"));
