@@ -8,6 +8,7 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problems;
+import dev.tasuki.values.yaml.FilesBeside;
 import dev.tasuki.values.yaml.SourceText;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,8 +36,8 @@ public final class ShippedFiles {
 
   private ShippedFiles() {}
 
-  /** A file is named after what it defines, translates or tests. */
-  private record Listed(String folder, String id, String ending) {
+  /** A file is named after what it defines, translates or tests. Its scripts lie beside it. */
+  private record Listed(String folder, String id, String ending) implements FilesBeside {
     static Listed of(String path) {
       int slash = path.lastIndexOf('/');
       int dot = path.indexOf('.');
@@ -53,8 +54,16 @@ public final class ShippedFiles {
     }
 
     SourceText read() {
-      return new SourceText(
-          PLACE + id + ending, ResourceText.of(ShippedFiles.class, folder + "/" + id + ending));
+      return new SourceText(PLACE + id + ending, text(id + ending), this);
+    }
+
+    @Override
+    public Optional<String> read(String path, Problems problems) {
+      return Optional.of(text(path));
+    }
+
+    private String text(String name) {
+      return ResourceText.of(ShippedFiles.class, folder + "/" + name);
     }
   }
 
