@@ -40,6 +40,15 @@ final class DocumentsTest {
     assertThat(library.find("node-drain")).isPresent();
   }
 
+  /** No shipped runbook extends the skeletons for OpenTofu and Ansible, so these check them. */
+  @Test
+  void theExamplesWithPreviewsPassTheirTests() {
+    Cli.Said said = Cli.run(List.of("test", EXAMPLES.resolve("previews").toString()));
+
+    assertThat(said.text()).contains("10 cases, all passed");
+    assertThat(said.code()).isZero();
+  }
+
   /** A runbook is checked as reviewed, with the systems that its page declares first, if any. */
   @ParameterizedTest
   @ValueSource(

@@ -1,0 +1,2 @@
+texts: ja
+title: Web ホストを設定
