@@ -204,6 +204,29 @@ final class KubernetesScriptsIT {
     awaitNothingLeft();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"previewed-job", "planned-pod"})
+  void aScriptGetsAFreshFolderAndASecretFile(String runbook) throws IOException {
+    String run = approved(runbook, Map.of());
+    RunView asking =
+        runs.await(
+            run,
+            "asks for the change",
+            view -> view.open().approvals().stream().anyMatch(it -> it.gate().equals("apply")));
+    assertThat(Json.write(asking.open().approvals())).contains("one change");
+    runs.approve(run);
+    outputs(run);
+
+    assertThat(cluster.ledger(runbook).lines()).containsExactly("one change", "400000");
+    SecretSearch.assertNowhere(
+        Map.of("given", ScriptCluster.PASSWORD), SecretSearch.places(sandbox));
+    // The folder's archive stays for the next script.
+    for (String pod : webPods()) {
+      cluster.kubectl("exec", pod, "--", "sh", "-c", "rm -f /dev/shm/*/archive.*");
+    }
+    awaitNothingLeft();
+  }
+
   @Test
   void aJobFromATemplateKeepsWhatIsDeclaredAndAChangedTemplateNeedsANewApproval() {
     String run = begin("append-template", Map.of("file", "template"));

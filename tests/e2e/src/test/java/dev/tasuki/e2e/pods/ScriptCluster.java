@@ -131,6 +131,8 @@ final class ScriptCluster implements AutoCloseable {
   }
 
   private void writeRunbooks(Collection<Runner> runners) throws IOException {
+    Files.writeString(
+        Files.createDirectory(runbooks.resolve("stack")).resolve("plan.txt"), "one change\n");
     for (Runner runner : runners) {
       for (String id : runner.runbooks()) {
         Files.writeString(

@@ -1,14 +1,14 @@
 runners:
   job:
     job: { namespace: ops, image: "TOOLS", memory-mib: 32, volumes: [{ path: /ledger, claim: ledger }] }
-    identities: { admin: { service-account: admin } }
+    identities: { admin: { service-account: admin, approved-reads: true } }
     secrets: { password: "file:script-password" }
-    runbooks: [append-job, values-job]
+    runbooks: [append-job, values-job, previewed-job]
     targets: [prod-a]
   pod:
     pod: { workloads: [{ namespace: ops, workload: deployment/web }] }
     secrets: { password: "file:script-password" }
-    runbooks: [append-pod, values-pod, named-pod]
+    runbooks: [append-pod, values-pod, named-pod, planned-pod]
     targets: [prod-a]
   template:
     job: { namespace: ops, template: deployment/web, keep: [configure, proxy], labels: { role: console } }
