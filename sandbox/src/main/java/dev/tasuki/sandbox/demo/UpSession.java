@@ -84,7 +84,8 @@ final class UpSession {
     screen.line(Text.of("demo.up.kubectl").in(language));
     screen.out().println("  kubectl -n shop get deployments,pods");
     screen.line(Text.of("demo.up.one-off").in(language));
-    screen.out().println("  echo 'kubectl -n shop scale deploy/api --replicas=6' |");
+    String deployment = options.cluster() == Cluster.FAKE ? "api" : "web";
+    screen.out().println("  echo 'kubectl -n shop scale deploy/" + deployment + " --replicas=9' |");
     screen.out().println("    ./tasuki do --target prod-a --reason 'More load' --yes --watch");
     screen.line("");
     screen.line(Text.of("demo.keep").in(language));

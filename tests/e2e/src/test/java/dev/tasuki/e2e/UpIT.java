@@ -87,6 +87,7 @@ final class UpIT {
       Visitor visitor = new Visitor(link);
       assertThat(visitor.follow(visitor.post(link, "")).text()).contains("Inbox", "hanako");
 
+      pastedCommandsChangeTheDeployment();
       aFailedNodeIsFoundFromItsWorkload();
       assertThat(Cli.run(List.of("up", "scenario", "crashloop"), exported).text())
           .contains("tasuki up --kubernetes real");
@@ -108,6 +109,17 @@ final class UpIT {
       parts.forEach(ProcessHandle::destroyForcibly);
       parts.forEach(part -> part.onExit().join());
     }
+  }
+
+  private void pastedCommandsChangeTheDeployment() throws IOException {
+    String page = Files.readString(TestingTasuki.home().resolve("docs/start/scenarios.md"));
+    Path pasted = Files.writeString(folder.resolve("pasted"), found("(?s)<<'EOF'\n(.*?)EOF", page));
+    String run =
+        found(
+            "Started (\\S+)",
+            tasuki("do", "--target=prod-a", "--reason=Load", "--yes", pasted.toString()));
+    approveAsHanako(run);
+    assertThat(tasuki("show", run, "--watch")).contains("[done]", "from 3 to 6 replicas");
   }
 
   private void aFailedNodeIsFoundFromItsWorkload() {
@@ -151,6 +163,13 @@ final class UpIT {
         found(
             "Started (\\S+)",
             tasuki("start", "node-drain", "-p", "node=" + node, "--mode", "execute", "--yes"));
+    approveAsHanako(run);
+    assertThat(tasuki("show", run, "--watch").lines())
+        .anyMatch(row -> row.contains("[done]"))
+        .allMatch(row -> row.length() <= 80 || row.strip().matches("http://\\S+"));
+  }
+
+  private void approveAsHanako(String run) {
     assertThat(
             Await.until(
                 PATIENCE,
@@ -159,9 +178,6 @@ final class UpIT {
     String digest = found("Digest +(\\w+)", tasuki("show", run, "--details"));
     tasuki(
         "approve", run, "--digest", digest, "--credentials", found("a token +(\\S+)", printed()));
-    assertThat(tasuki("show", run, "--watch").lines())
-        .anyMatch(row -> row.contains("[done]"))
-        .allMatch(row -> row.length() <= 80 || row.strip().matches("http://\\S+"));
   }
 
   private void trySettings(Path settings, Path runbooks) throws IOException {

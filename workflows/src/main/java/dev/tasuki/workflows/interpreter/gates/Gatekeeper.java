@@ -9,6 +9,7 @@ import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.start.Target;
+import dev.tasuki.runs.view.asked.RightsWarning;
 import dev.tasuki.runs.view.parts.ExcludedApprover;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.values.message.ShortList;
@@ -248,7 +249,7 @@ public final class Gatekeeper {
     StepMemory step = run.step(node);
     step.inputs.approve(
         facts,
-        ShortList.ofTexts(effects, KEPT_EFFECTS).stream()
+        ShortList.ofTexts(RightsWarning.otherEffects(effects), KEPT_EFFECTS).stream()
             .map(it -> it.cut(LONGEST_EFFECT))
             .toList());
     step.tries.approve(new Try.Approval(gate.path, run.gate(gate).revision()));

@@ -44,8 +44,7 @@ public record AskedChange(
       boolean sameDryRun,
       Locale language,
       UnaryOperator<String> times) {
-    List<Text> foreseen =
-        HostingWarning.otherEffects(step).stream().filter(it -> !RightsWarning.is(it)).toList();
+    List<Text> foreseen = RightsWarning.otherEffects(HostingWarning.otherEffects(step));
     List<String> effects = foreseen.stream().map(it -> it.in(language, times)).toList();
     List<String> summary =
         foreseen.stream().filter(it -> !isRemark(it)).map(it -> it.in(language, times)).toList();

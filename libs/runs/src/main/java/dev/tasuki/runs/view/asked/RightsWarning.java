@@ -29,7 +29,12 @@ public enum RightsWarning {
     };
   }
 
-  static boolean is(Text effect) {
+  /** The effects without these warnings, which mean nothing once the step has run. */
+  public static List<Text> otherEffects(List<Text> effects) {
+    return effects.stream().filter(effect -> !is(effect)).toList();
+  }
+
+  private static boolean is(Text effect) {
     return Stream.of(values()).anyMatch(kind -> effect.argumentOf(kind.key, 0).isPresent());
   }
 
