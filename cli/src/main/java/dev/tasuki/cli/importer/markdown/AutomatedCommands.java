@@ -1,14 +1,14 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.shell.SecretReads;
-import dev.tasuki.cli.importer.shell.ShellCode;
-import dev.tasuki.cli.importer.shell.ShellNames;
 import dev.tasuki.runbook.draft.Draft;
 import dev.tasuki.runbook.draft.DraftOrigin;
 import dev.tasuki.runbook.draft.DraftScript;
 import dev.tasuki.runbook.draft.DraftStep;
 import dev.tasuki.runbook.draft.DraftText;
 import dev.tasuki.runbook.draft.command.SingleCommand;
+import dev.tasuki.runbook.draft.shell.SecretReads;
+import dev.tasuki.runbook.draft.shell.ShellCode;
+import dev.tasuki.runbook.draft.shell.ShellNames;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

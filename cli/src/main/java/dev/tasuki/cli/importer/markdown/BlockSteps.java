@@ -1,17 +1,17 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.shell.CommandLines;
-import dev.tasuki.cli.importer.shell.DependentStatements;
-import dev.tasuki.cli.importer.shell.ShellCode;
-import dev.tasuki.cli.importer.shell.ShellNames;
-import dev.tasuki.cli.importer.shell.ShellStatement;
-import dev.tasuki.cli.importer.shell.ShellStatement.Kind;
 import dev.tasuki.runbook.draft.Draft;
 import dev.tasuki.runbook.draft.DraftOrigin;
 import dev.tasuki.runbook.draft.DraftScript;
 import dev.tasuki.runbook.draft.DraftStep;
 import dev.tasuki.runbook.draft.DraftText;
 import dev.tasuki.runbook.draft.NotUnderstoodException;
+import dev.tasuki.runbook.draft.shell.CommandLines;
+import dev.tasuki.runbook.draft.shell.DependentStatements;
+import dev.tasuki.runbook.draft.shell.ShellCode;
+import dev.tasuki.runbook.draft.shell.ShellNames;
+import dev.tasuki.runbook.draft.shell.ShellStatement;
+import dev.tasuki.runbook.draft.shell.ShellStatement.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.shell.ShellCode;
-import dev.tasuki.cli.importer.shell.ShellNames;
-import dev.tasuki.cli.importer.shell.SimpleCommand;
 import dev.tasuki.runbook.draft.DraftText;
+import dev.tasuki.runbook.draft.shell.ShellCode;
+import dev.tasuki.runbook.draft.shell.ShellNames;
+import dev.tasuki.runbook.draft.shell.SimpleCommand;
 import java.util.List;
 import java.util.regex.Pattern;
 

@@ -1,7 +1,7 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.shell.CommandLines;
-import dev.tasuki.cli.importer.shell.ShellStatement;
+import dev.tasuki.runbook.draft.shell.CommandLines;
+import dev.tasuki.runbook.draft.shell.ShellStatement;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.shell.CommandLines;
-import dev.tasuki.cli.importer.shell.SecretReads;
-import dev.tasuki.cli.importer.shell.ShellCode;
-import dev.tasuki.cli.importer.shell.ShellNames;
-import dev.tasuki.cli.importer.shell.SimpleCommand;
-import dev.tasuki.cli.importer.shell.TerminalCommands;
 import dev.tasuki.runbook.draft.Draft;
 import dev.tasuki.runbook.draft.DraftText;
+import dev.tasuki.runbook.draft.shell.CommandLines;
+import dev.tasuki.runbook.draft.shell.SecretReads;
+import dev.tasuki.runbook.draft.shell.ShellCode;
+import dev.tasuki.runbook.draft.shell.ShellNames;
+import dev.tasuki.runbook.draft.shell.SimpleCommand;
+import dev.tasuki.runbook.draft.shell.TerminalCommands;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;

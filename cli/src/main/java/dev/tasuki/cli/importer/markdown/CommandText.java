@@ -1,7 +1,7 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.shell.TerminalCommands;
 import dev.tasuki.runbook.draft.DraftText;
+import dev.tasuki.runbook.draft.shell.TerminalCommands;
 import java.util.List;
 
 /**

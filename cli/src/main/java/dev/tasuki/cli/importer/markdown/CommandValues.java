@@ -4,13 +4,13 @@ import static dev.tasuki.runbook.draft.DraftStep.map;
 
 import dev.tasuki.catalogue.shell.Quoting;
 import dev.tasuki.catalogue.shell.ShellText;
-import dev.tasuki.cli.importer.shell.PlaceholderSyntax;
-import dev.tasuki.cli.importer.shell.ShellCode;
 import dev.tasuki.runbook.draft.Draft;
 import dev.tasuki.runbook.draft.DraftParameters;
 import dev.tasuki.runbook.draft.DraftScript;
 import dev.tasuki.runbook.draft.DraftStep;
 import dev.tasuki.runbook.draft.DraftText;
+import dev.tasuki.runbook.draft.shell.PlaceholderSyntax;
+import dev.tasuki.runbook.draft.shell.ShellCode;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

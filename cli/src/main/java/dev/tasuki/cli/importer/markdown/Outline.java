@@ -1,10 +1,10 @@
 package dev.tasuki.cli.importer.markdown;
 
 import dev.tasuki.cli.importer.markdown.Part.Section;
-import dev.tasuki.cli.importer.shell.CommandLines;
-import dev.tasuki.cli.importer.shell.PlaceholderSyntax;
-import dev.tasuki.cli.importer.shell.ShellStatement;
 import dev.tasuki.runbook.draft.NotUnderstoodException;
+import dev.tasuki.runbook.draft.shell.CommandLines;
+import dev.tasuki.runbook.draft.shell.PlaceholderSyntax;
+import dev.tasuki.runbook.draft.shell.ShellStatement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

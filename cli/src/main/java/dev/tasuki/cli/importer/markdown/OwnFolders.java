@@ -1,7 +1,7 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.shell.ShellCode;
-import dev.tasuki.cli.importer.shell.ShellNames;
+import dev.tasuki.runbook.draft.shell.ShellCode;
+import dev.tasuki.runbook.draft.shell.ShellNames;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.shell.ShellStatement;
-import dev.tasuki.cli.importer.shell.TerminalCommands;
+import dev.tasuki.runbook.draft.shell.ShellStatement;
+import dev.tasuki.runbook.draft.shell.TerminalCommands;
 import java.util.List;
 import java.util.stream.Stream;
 

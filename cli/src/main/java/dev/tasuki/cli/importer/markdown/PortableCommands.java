@@ -1,7 +1,7 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.shell.ShellNames;
-import dev.tasuki.cli.importer.shell.SimpleCommand;
+import dev.tasuki.runbook.draft.shell.ShellNames;
+import dev.tasuki.runbook.draft.shell.SimpleCommand;
 import java.util.regex.Pattern;
 
 /**

@@ -1,10 +1,10 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.shell.CommandLines;
-import dev.tasuki.cli.importer.shell.ShellNames;
 import dev.tasuki.runbook.draft.Draft;
 import dev.tasuki.runbook.draft.DraftScript;
 import dev.tasuki.runbook.draft.DraftText;
+import dev.tasuki.runbook.draft.shell.CommandLines;
+import dev.tasuki.runbook.draft.shell.ShellNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.tasuki.cli.importer.markdown;
 
-import dev.tasuki.cli.importer.shell.SecretReads;
-import dev.tasuki.cli.importer.shell.ShellNames;
+import dev.tasuki.runbook.draft.shell.SecretReads;
+import dev.tasuki.runbook.draft.shell.ShellNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

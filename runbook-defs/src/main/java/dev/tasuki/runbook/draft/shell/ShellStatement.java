@@ -1,4 +1,4 @@
-package dev.tasuki.cli.importer.shell;
+package dev.tasuki.runbook.draft.shell;
 
 import dev.tasuki.catalogue.shell.ShellText;
 import dev.tasuki.runbook.draft.DraftText;

@@ -1,4 +1,4 @@
-package dev.tasuki.cli.importer.shell;
+package dev.tasuki.runbook.draft.shell;
 
 /**
  * Restores shell characters that word processors or Japanese input methods replaced, such as quotes

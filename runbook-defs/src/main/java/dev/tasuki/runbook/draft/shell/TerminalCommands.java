@@ -1,4 +1,4 @@
-package dev.tasuki.cli.importer.shell;
+package dev.tasuki.runbook.draft.shell;
 
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +28,11 @@ public final class TerminalCommands {
 
   private static final String CONTAINERS =
       "(?:kubectl|oc|docker|docker-compose|podman|crictl|nerdctl)";
+
+  /** What stands before the verb. Elsewhere, a word such as debug or proxy is an object's name. */
+  private static final String KUBECTL =
+      "(?:kubectl|oc)(?: (?:-n|--(?:namespace|context|kubeconfig|cluster|as)) \\S++| -\\S++)*+";
+
   private static final String TTY = "(?:-it|-ti|--tty(?:=true)?|-i -t|-t -i)";
   private static final String SSH_OPTIONS = "(?: -[BbcDEeFIiJLlmOopQRSWw] \\S++| -\\S++)*+";
 
@@ -62,7 +67,7 @@ public final class TerminalCommands {
               CONTAINERS + "ARGS (?:exec|run|debug|attach)(?:ARGS)? (?:\\S*/)?(?:ba|z|a)?sh$"),
           new Rule(
               Need.SESSION,
-              "(?:kubectl|oc)ARGS (?:debug(?!.* -- )|rsh(?: -[nc] \\S++)*+ \\S+(?: -[nc] \\S++)*+$)"),
+              KUBECTL + " (?:debug(?!.* -- )|rsh(?: -[nc] \\S++)*+ \\S+(?: -[nc] \\S++)*+$)"),
           new Rule(
               Need.SESSION,
               "(?:\\S++ )*?\\S*(?:rails (?:console|c|dbconsole)|manage\\.py (?:db)?shell)"),
@@ -96,7 +101,7 @@ public final class TerminalCommands {
               "(?:watch|htop|iotop|k9s|stern(?!.* --no-follow)|top(?!.* -\\w*[bl])|(?:ping|tcpdump)(?!.* -\\w*c))"),
           new Rule(
               Need.ENDLESS,
-              "(?:kubectl|oc)ARGS (?:port-forward|proxy$|getARGS (?:-w|--watch(?:-only|=true)?))"),
+              KUBECTL + " (?:port-forward|proxy$|getARGS (?:-w|--watch(?:-only|=true)?))"),
           new Rule(
               Need.ENDLESS,
               "(?:tail|journalctl|(?!timeout)\\S++ARGS (?:logs|tail))ARGS (?:-[a-zA-Z0-9]{0,4}[fF][a-z]?|--follow(?:=\\w+)?)"));

@@ -1,6 +1,6 @@
-package dev.tasuki.cli.importer.shell;
+package dev.tasuki.runbook.draft.shell;
 
-import dev.tasuki.cli.importer.shell.ShellStatement.Kind;
+import dev.tasuki.runbook.draft.shell.ShellStatement.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package dev.tasuki.cli.importer.shell;
+package dev.tasuki.runbook.draft.shell;
 
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
