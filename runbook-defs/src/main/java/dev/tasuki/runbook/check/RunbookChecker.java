@@ -22,6 +22,7 @@ import dev.tasuki.runbook.check.safety.GateTargetsKnown;
 import dev.tasuki.runbook.check.safety.GatesPassable;
 import dev.tasuki.runbook.check.safety.GuardsOnlyRead;
 import dev.tasuki.runbook.check.safety.LockAroundDisruption;
+import dev.tasuki.runbook.check.safety.ParametersStayData;
 import dev.tasuki.runbook.check.safety.PhasesKeepPromise;
 import dev.tasuki.runbook.check.safety.PremiseSaid;
 import dev.tasuki.runbook.check.safety.PreviewsFit;
@@ -45,6 +46,7 @@ public final class RunbookChecker {
           inRunbooks(new TargetNamed()),
           everywhere(new InputsFit()),
           everywhere(new ScriptsFit()),
+          inRunbooks(new ParametersStayData()),
           everywhere(new RunsFit()),
           everywhere(new ChildrenNamed()),
           everywhere(new ExpressionsFit()),
