@@ -43,9 +43,36 @@ public record DeleteObjectHandler(KubernetesClients clients, InstantSource clock
   }
 
   @Override
+  public Outcome<Output> act(Input input, Attempt attempt) {
+    if (input.uid().isEmpty() && attempt.call().approvedFacts().isEmpty()) {
+      throw new RunbookException(
+          RunbookError.INPUT_INVALID, Text.of("delete.needs-uid", place(input).shown()));
+    }
+    return ObjectHandler.super.act(input, attempt);
+  }
+
+  @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     OneObject object = new OneObject(clients, attempt, place(input));
     Optional<GenericKubernetesResource> found = object.findToChange(contract().name());
+    if (!input.uid().isEmpty()) {
+      return prepare(input, attempt, object, found);
+    }
+    Input meant =
+        input.withUid(
+            attempt
+                .call()
+                .approvedFacts()
+                .map(facts -> Tree.text(facts, DeleteObject.UID))
+                .or(() -> found.map(there -> there.getMetadata().getUid()))
+                .orElse(""));
+    // After a lost attempt, a successor with the same name only shows that the deletion is over.
+    boolean repeated = attempt.call().attempt() > 1 || attempt.call().hint().isPresent();
+    return prepare(meant, attempt, object, repeated ? approved(found, meant) : found);
+  }
+
+  private Prepared<Output> prepare(
+      Input input, Attempt attempt, OneObject object, Optional<GenericKubernetesResource> found) {
     Map<String, Object> facts = approvalFacts(input, found);
     String what = place(input).shown();
     Asked before = new Asked(attempt.call().hint().map(hint -> Tree.text(hint, ASKED)).orElse(""));

@@ -55,10 +55,12 @@ public final class DeleteObject {
       @SameAs(PatchObject.Input.class) String namespace,
       @SameAs(PatchObject.Input.class) String name,
       @Describe(
-              value = "The UID it has to have: not another object that has taken its name.",
+              value =
+                  "The UID it has to have: not another object that has taken its name. Left out, the one that was approved.",
               example = Patterns.UID_EXAMPLE)
           @Targets
-          @Bounds(min = "1", max = "64")
+          @Preset("")
+          @Bounds(max = "64")
           String uid,
       @Describe(
               value =
@@ -86,6 +88,19 @@ public final class DeleteObject {
           Duration within) {
     public Input {
       expectFinalizers = expectFinalizers.map(List::copyOf);
+    }
+
+    public Input withUid(String other) {
+      return new Input(
+          kind,
+          apiVersion,
+          namespace,
+          name,
+          other,
+          propagation,
+          gracePeriod,
+          expectFinalizers,
+          within);
     }
   }
 

@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.kubernetes.DeleteObject;
 import dev.tasuki.sandbox.controlplane.AuditEvent;
 import dev.tasuki.values.error.RunbookError;
+import dev.tasuki.values.json.Json;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.time.Duration;
 import java.util.List;
@@ -89,6 +90,24 @@ class DeleteHandlerIT {
           assertThat(event.body().at("/preconditions/resourceVersion").asText())
               .isEqualTo(gone.resourceVersionBefore());
         });
+  }
+
+  @Test
+  void withoutAUidItDeletesTheApprovedObjectAndNoSuccessor() {
+    String manifest = "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: notes }";
+    shop.create(manifest);
+    DeleteObject.Input input = delete("ConfigMap", "notes", "");
+    var facts = Json.tree(handlers.look(DeleteObject.CONTRACT, input).facts());
+    assertRefused(RunbookError.INPUT_INVALID, () -> delete(input, RealAttempt.ungated()), "uid");
+
+    RealAttempt first = RealAttempt.approved(facts);
+    assertThat(delete(input, first).changed()).isTrue();
+    shop.create(manifest);
+
+    assertThat(delete(input, first.again()).output().gone()).isTrue();
+    assertRefused(
+        RunbookError.APPROVAL_STALE, () -> delete(input, RealAttempt.approved(facts)), "uid");
+    assertThat(map("notes")).isNotNull();
   }
 
   @Test
