@@ -120,7 +120,7 @@ public final class DraftStep {
     return keys.containsKey("until") || with().containsKey("waiter");
   }
 
-  Map<String, Object> with() {
+  public Map<String, Object> with() {
     Map<String, Object> with = new LinkedHashMap<>();
     if (keys.get("with") instanceof Map<?, ?> given) {
       given.forEach((name, value) -> with.put(name.toString(), value));

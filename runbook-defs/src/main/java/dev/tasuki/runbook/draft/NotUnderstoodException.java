@@ -20,6 +20,11 @@ public final class NotUnderstoodException extends RuntimeException {
     return text().in(language);
   }
 
+  /** Whether the reason is that the command reads or passes a secret. */
+  public boolean concernsSecret() {
+    return key.equals("draft.why.secret");
+  }
+
   public Text text() {
     Object[] shown = new Object[words.length];
     for (int i = 0; i < words.length; i++) {

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.runbook.check.RunbookChecker;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Undo;
 import dev.tasuki.runbook.draft.pasted.PastedCommands;
 import dev.tasuki.runbook.draft.pasted.RefusedLineException;
 import dev.tasuki.runbook.draft.pasted.ScriptPlaces;
+import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runs.start.Target;
@@ -39,6 +41,7 @@ final class PastedCommandsTest {
             new SourceText("once.yaml", runbook + yaml.indent(4)), StandardCatalogue.get());
     assertThat(checked.problems()).as(yaml).isEmpty();
     return Outline.of(checked.runbook().orElseThrow().definition()).placedSteps().stream()
+        .filter(placed -> !placed.unwinding())
         .map(PlacedStep::step)
         .filter(Step.Action.class::isInstance)
         .map(Step.Action.class::cast)
@@ -79,12 +82,38 @@ final class PastedCommandsTest {
     assertThat(steps.get(6).with()).containsEntry("runner", "tools").doesNotContainKey("host");
   }
 
+  @Test
+  void aChangeIsTakenBackToWhatItHasReplaced() {
+    Step.Action scale = steps("kubectl -n shop scale deploy/api --replicas=6", NONE).getFirst();
+
+    Undo.BySteps undo = (Undo.BySteps) scale.undo().orElseThrow();
+    assertThat(((Step.Action) undo.steps().getFirst()).with())
+        .containsEntry("replicas", "${steps.scale.previous.value()}")
+        .containsEntry("from", 6L);
+  }
+
+  @Test
+  void nothingInACommandIsATemplate() {
+    Step.Action script = steps("echo '${1 + 1}' \"${HOME}\"", HOSTS).getFirst();
+
+    assertThat(TemplateText.parse(script.head().title().orElseThrow().text()).literal())
+        .contains("echo '${1 + 1}' \"${HOME}\"");
+  }
+
+  @Test
+  void aScriptGetsBashOnlyIfItNeedsIt() {
+    assertThat(steps("rm /srv/a.{1,2}\nawk '{print $1,$2}' a", HOSTS))
+        .extracting(step -> step.with().getOrDefault("interpreter", "sh"))
+        .containsExactly("bash -e -o pipefail", "sh");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '¦',
       quoteCharacter = '~',
       textBlock =
           """
+          kubectl -n a set image deploy proxy debug=b⏎kubectl -n a delete --now pod debug ¦ 2
           uptime⏎df -h                                               ¦ 2
           uptime⏎cd /srv⏎ls⏎kubectl -n shop get pods                 ¦ 2
           export A=1⏎env                                             ¦ 1
@@ -120,6 +149,19 @@ final class PastedCommandsTest {
           on tools: echo 'a                                      ¦ does not end
           on tools: cd /srv⏎on hosts/a: ls⏎on tools: ls          ¦ Line 3
           on tools: ls⏎# mysql --password=hunter2hunter2         ¦ Line 2 seems to hold a secret
+          kubectl drain node-1                                   ¦ --ignore-daemonsets is missing
+          kubectl -n shop delete pod a --force --grace-period=0  ¦ "--force" is not understood
+          kubectl -n shop get pods --sort-by=.status.startTime   ¦ "--sort-by" is not understood
+          kubectl -n shop get deploy api -o yaml                 ¦ "-o yaml" is not understood
+          kubectl -n shop logs api --timestamps                  ¦ "--timestamps" is not understood
+          kubectl -n shop annotate pod a b=c                     ¦ --overwrite is missing
+          aws sqs list-queues --query QueueUrls                  ¦ "--query" is not understood
+          aws sqs list-queues --queue-name-prefix job*           ¦ it needs a shell
+          on tools: sudo -i⏎on tools: reboot                     ¦ needs a terminal
+          on tools: cd /srv⏎on tools: tail -f log                ¦ Line 2 (on tools: tail -f log): It runs until
+          kubectl -n shop get secret db -o yaml                  ¦ It prints a secret
+          kubectl -n a create secret generic a --from-literal=b=hunter2      ¦ Line 1 seems to hold a secret
+          aws ssm put-parameter --name a --value hunter2 --type SecureString ¦ Line 1 seems to hold a secret
           on tools: ls \u202e                                    ¦ U+202E
           ~# nothing~                                            ¦ Give 1 to 50 commands
           """)

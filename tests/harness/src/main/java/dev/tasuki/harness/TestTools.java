@@ -62,6 +62,11 @@ public final class TestTools {
         .orElseGet(() -> tools.fetchedByScript("actionlint", "actionlint").resolve("actionlint"));
   }
 
+  /** Version 2 of the AWS CLI. The one on the {@code PATH} is often version 1. */
+  public static Path fetchAwsCli(ToolsCache tools) {
+    return tools.fetchedByScript("aws", "the AWS CLI").resolve("env/bin/aws");
+  }
+
   public static Path fetchGitea(ToolsCache tools) {
     return tools
         .onPath("gitea")

@@ -37,6 +37,9 @@ record AwsCliCommand(Draft draft, ShellSettings settings) {
     CliLine line = split(words);
     DraftStep step = call(line);
     if (line.own().containsKey("query")) {
+      if (settings.exact()) {
+        throw new NotUnderstoodException("draft.why.option", "--query");
+      }
       step.decide(draft.text("draft.todo.filter", "--query " + line.own().get("query")));
     }
     return List.of(step);
@@ -97,6 +100,11 @@ record AwsCliCommand(Draft draft, ShellSettings settings) {
         throw new NotUnderstoodException("draft.why.option", "--cli-input-json");
       }
       given.putAll(fields);
+    }
+    if (service.equals("ec2")
+        && command.get(1).matches("(authorize|revoke)-security-group-(in|e)gress")) {
+      SecurityGroupRule.takeFrom(line.options())
+          .ifPresent(rule -> given.put("IpPermissions", List.of(rule)));
     }
     line.options().forEach((name, values) -> option(call, name, values, given));
     own(line, "region").ifPresent(region -> more.put("region", region));

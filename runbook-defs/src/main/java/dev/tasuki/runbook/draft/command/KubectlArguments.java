@@ -29,7 +29,7 @@ final class KubectlArguments {
   private static final Pattern SWITCH =
       Pattern.compile(
           "all-namespaces|previous|force|ignore-daemonsets|delete-emptydir-data|delete-local-data"
-              + "|overwrite|show-labels|no-headers|all-containers|wait|cascade|timestamps");
+              + "|overwrite|show-labels|no-headers|all-containers|wait|cascade|timestamps|ignore-not-found");
 
   private final Map<String, String> options = new LinkedHashMap<>();
   private final List<String> words = new ArrayList<>();

@@ -2,10 +2,12 @@ package dev.tasuki.runbook.draft.command;
 
 import static dev.tasuki.runbook.draft.DraftStep.map;
 
+import dev.tasuki.catalogue.Risk;
 import dev.tasuki.runbook.draft.Draft;
 import dev.tasuki.runbook.draft.DraftStep;
 import dev.tasuki.runbook.draft.DraftText;
 import dev.tasuki.runbook.draft.NotUnderstoodException;
+import dev.tasuki.values.json.Json;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,6 +23,7 @@ final class KubectlChanges {
   private static final Pattern TAINT = Pattern.compile("([^=:]+)(?:=([^:]*))?:([A-Za-z]+)(-?)");
   private static final Pattern RESOURCE = Pattern.compile("(cpu|memory)=(.+)");
   private static final String ROLLOUT_TIME = "10m";
+  private static final String LONGEST_DELETION = "4m";
 
   private final Draft draft;
   private final ShellSettings settings;
@@ -52,13 +55,36 @@ final class KubectlChanges {
   }
 
   List<DraftStep> uncordon(KubectlArguments arguments) {
-    Map<String, Object> with = map("node", node(arguments));
+    String node = node(arguments);
+    Map<String, Object> with = map("node", node);
+    if (settings.exact() && !isOwn("kubernetes.cordon", with)) {
+      return List.of(unset("uncordon", map("kind", "Node", "name", node), "/spec/unschedulable"));
+    }
     requireOwn("kubernetes.cordon", with);
     return List.of(reads.step("uncordon", "kubernetes.uncordon", with));
   }
 
+  /** Takes a switch back, whoever has set it. */
+  private DraftStep unset(String id, Map<String, Object> object, String field) {
+    return reads
+        .step(id, "kubernetes.set-field", object)
+        .input("field", field)
+        .input("from", "true")
+        .input("to", "");
+  }
+
+  private boolean isOwn(String action, Map<String, Object> with) {
+    return own.contains(List.<Object>of(action, with));
+  }
+
+  private List<DraftStep> rolledOut(DraftStep change, KubectlObject object) {
+    return settings.exact() || !object.isWorkload()
+        ? List.of(change)
+        : List.of(change, reads.rolledOut(object, ROLLOUT_TIME));
+  }
+
   private void requireOwn(String action, Map<String, Object> with) {
-    if (!own.contains(List.<Object>of(action, with))) {
+    if (!isOwn(action, with)) {
       throw new NotUnderstoodException("draft.why.foreign", action);
     }
   }
@@ -66,8 +92,10 @@ final class KubectlChanges {
   List<DraftStep> drain(KubectlArguments arguments) {
     String node = node(arguments);
     Map<String, Object> with = map("node", node);
-    // Pods of DaemonSets are always left alone.
-    arguments.isOn("ignore-daemonsets");
+    // The action always leaves the pods of DaemonSets alone, whereas kubectl refuses by default.
+    if (!arguments.isOn("ignore-daemonsets") && settings.exact()) {
+      throw new NotUnderstoodException("draft.why.missing", "--ignore-daemonsets");
+    }
     if (arguments.isOn("delete-emptydir-data") || arguments.isOn("delete-local-data")) {
       with.put("deleteEmptyDir", true);
     }
@@ -78,6 +106,9 @@ final class KubectlChanges {
     arguments.duration("timeout").ifPresent(time -> with.put("within", time));
     DraftStep cordon = reads.step("cordon", "kubernetes.cordon", map("node", node));
     DraftStep drain = reads.step("drain", "kubernetes.drain-node", with);
+    if (settings.exact()) {
+      return List.of(cordon, drain);
+    }
     return List.of(
         cordon,
         drain,
@@ -122,8 +153,7 @@ final class KubectlChanges {
     arguments
         .option("current-replicas")
         .ifPresent(from -> with.put("from", draft.parameters().number(from)));
-    return List.of(
-        reads.step("scale", "kubernetes.scale", with), reads.rolledOut(object, ROLLOUT_TIME));
+    return rolledOut(reads.step("scale", "kubernetes.scale", with), object);
   }
 
   List<DraftStep> rollout(KubectlArguments arguments) {
@@ -136,6 +166,10 @@ final class KubectlChanges {
     if (op.equals("status")) {
       return List.of(reads.rolledOut(object, arguments.duration("timeout").orElse(ROLLOUT_TIME)));
     }
+    if (op.equals("resume") && settings.exact()) {
+      // The action kubernetes.rollout resumes only what the same run has paused.
+      return List.of(unset(op, object.toChange(), "/spec/paused"));
+    }
     Map<String, Object> with = map("op", op);
     with.putAll(object.toChange());
     if (op.equals("undo")) {
@@ -144,9 +178,7 @@ final class KubectlChanges {
           .ifPresent(to -> with.put("toRevision", draft.parameters().number(to)));
     }
     DraftStep change = reads.step(op, "kubernetes.rollout", with);
-    return op.equals("pause")
-        ? List.of(change)
-        : List.of(change, reads.rolledOut(object, ROLLOUT_TIME));
+    return op.equals("pause") ? List.of(change) : rolledOut(change, object);
   }
 
   List<DraftStep> setResources(KubectlArguments arguments) {
@@ -174,9 +206,7 @@ final class KubectlChanges {
         with.put(resource.group(1) + side.getValue(), resource.group(2));
       }
     }
-    return List.of(
-        reads.step("setResources", "kubernetes.set-resources", with),
-        reads.rolledOut(object, ROLLOUT_TIME));
+    return rolledOut(reads.step("setResources", "kubernetes.set-resources", with), object);
   }
 
   List<DraftStep> patch(KubectlArguments arguments) {
@@ -194,9 +224,7 @@ final class KubectlChanges {
             "patch" + object.kind().kind(),
             "kubernetes.patch",
             object.toChange("patch", patch, "subresource", arguments.text("subresource")));
-    return object.isWorkload()
-        ? List.of(change, reads.rolledOut(object, ROLLOUT_TIME))
-        : List.of(change);
+    return rolledOut(change, object);
   }
 
   /** Without lists and directives a strategic patch is a merge patch. */
@@ -221,14 +249,65 @@ final class KubectlChanges {
       }
       pairs.put(pair.substring(0, sign), pair.substring(sign + 1));
     }
+    boolean overwrites = arguments.isOn("overwrite");
+    if (!overwrites && settings.exact()) {
+      return List.of(newLabel(object, which, pairs));
+    }
     Map<String, Object> with = object.toChange("patch", map("metadata", map(which, pairs)));
     DraftStep change = reads.step(which, "kubernetes.patch", with);
+    return List.of(overwrites ? change : change.decide(draft.text("draft.todo.overwrite")));
+  }
+
+  /** Like kubectl, the action refuses if the label has another value already. */
+  private DraftStep newLabel(KubectlObject object, String which, Map<String, Object> pairs) {
+    if (!which.equals("labels") || pairs.size() > 1) {
+      throw new NotUnderstoodException("draft.why.missing", "--overwrite");
+    }
+    Map.Entry<String, Object> label = pairs.entrySet().iterator().next();
+    String key = label.getKey().replace("~", "~0").replace("/", "~1");
+    return reads
+        .step("label", "kubernetes.set-field", object.toChange("field", "/metadata/labels/" + key))
+        .input("from", "")
+        .input("to", Json.write(label.getValue()));
+  }
+
+  /** The approval binds the object, since nothing may read its UID before. */
+  private List<DraftStep> deleteApproved(KubectlObject object, KubectlArguments arguments) {
+    String kind = object.kind().kind();
+    boolean mayBeGone = arguments.isOn("ignore-not-found");
+    String within = arguments.duration("timeout").orElse(LONGEST_DELETION);
+    DraftStep change =
+        reads.step(
+            "delete" + kind,
+            "kubernetes.delete",
+            object.toChange(
+                "propagation", arguments.text("cascade"),
+                "gracePeriod", gracePeriod(arguments).orElse(""),
+                "within", within));
+    DraftStep gone =
+        new DraftStep()
+            .set("assert", new DraftStep.Condition("steps." + change.id() + ".gone"))
+            .set("message", draft.text("draft.assert.gone", kind, object.name()))
+            .set("on-failure", "hold");
+    if (!object.kind().risk("delete").atLeast(Risk.IRREVERSIBLE)) {
+      return List.of(change, gone);
+    }
+    DraftStep before =
+        mayBeGone
+            ? reads.step(
+                kind + "Before",
+                "kubernetes.list",
+                object.all().toRead("fields", "metadata.name=" + object.name()))
+            : reads.step(kind + "Before", "kubernetes.get", object.toRead());
     return List.of(
-        arguments.isOn("overwrite") ? change : change.decide(draft.text("draft.todo.overwrite")));
+        before.set("evidence", draft.text("draft.evidence.deleted", kind)), change, gone);
   }
 
   List<DraftStep> delete(KubectlArguments arguments) {
     KubectlObject object = KubectlObject.take(arguments, settings).named();
+    if (settings.exact()) {
+      return deleteApproved(object, arguments);
+    }
     DraftStep before =
         reads
             .step(object.kind().kind() + "Before", "kubernetes.get", object.toRead())

@@ -93,6 +93,11 @@ record KubectlObject(ReviewedKind kind, String namespace, String name) {
     return this;
   }
 
+  /** All of its kind in its namespace. */
+  KubectlObject all() {
+    return new KubectlObject(kind, namespace, "");
+  }
+
   boolean isWorkload() {
     return kind.kind().matches("Deployment|StatefulSet|DaemonSet");
   }

@@ -26,10 +26,18 @@ record KubectlReads(Draft draft, ShellSettings settings) {
       String endpoint = raw.get().replaceAll("/|\\?.*", "");
       return List.of(step("health", "kubernetes.health", map("endpoint", endpoint)));
     }
-    DraftStep read = read(KubectlObject.take(arguments, settings), arguments);
-    // These only lay out what is read.
-    List.of("show-labels", "no-headers", "sort-by", "label-columns").forEach(arguments::option);
+    KubectlObject object = KubectlObject.take(arguments, settings);
+    DraftStep read = read(object, arguments);
+    arguments.option("no-headers");
+    if (!settings.exact()) {
+      // These only lay out what is read.
+      List.of("show-labels", "sort-by", "label-columns").forEach(arguments::option);
+    }
     String output = (arguments.text("output") + " " + arguments.text("template")).strip();
+    if (settings.exact() && !output.matches(object.isFlat() ? "|wide" : "|wide|yaml|json")) {
+      // The answer for a common kind has only its main fields.
+      throw new NotUnderstoodException("draft.why.option", "-o " + output);
+    }
     if (!output.matches("|wide|yaml|json|name")) {
       read.decide(draft.text("draft.todo.filter", "-o " + output));
     }
@@ -86,7 +94,10 @@ record KubectlReads(Draft draft, ShellSettings settings) {
     }
     String container =
         arguments.option("container").orElseGet(() -> arguments.hasWord() ? arguments.word() : "");
-    List.of("all-containers", "timestamps").forEach(arguments::option);
+    arguments.option("all-containers");
+    if (!settings.exact()) {
+      arguments.option("timestamps");
+    }
     Optional<String> tail = arguments.option("tail").filter(lines -> !lines.equals("-1"));
     Map<String, Object> with =
         map(

@@ -9,6 +9,11 @@ import dev.tasuki.runbook.draft.DraftText;
 /** Declares the parameters that say where kubectl and the AWS CLI work. */
 record SettingsAsParameters(Draft draft) implements ShellSettings {
   @Override
+  public boolean exact() {
+    return false;
+  }
+
+  @Override
   public String currentNamespace() {
     return draft
         .parameters()

@@ -23,6 +23,9 @@ public final class SingleCommand {
   private static final Pattern BRACES =
       Pattern.compile("\\{[^{}=:\\s]*(?:,|\\.\\.)[^{}=:\\s]*}|\\{[a-z][a-z_-]{2,60}}");
 
+  /** What a shell may replace with the names of files. */
+  private static final Pattern PATHS = Pattern.compile("\\*|\\h~");
+
   private SingleCommand() {}
 
   /** Empty if no action does the same as the origin's filled text, which then needs a script. */
@@ -50,7 +53,8 @@ public final class SingleCommand {
     if (!PLAIN_COMMAND.matcher(shape).matches()
         || shape.contains("{{")
         || words.isEmpty()
-        || BRACES.matcher(line.code()).find()) {
+        || BRACES.matcher(line.code()).find()
+        || (settings.exact() && PATHS.matcher(line.code()).find())) {
       throw new NotUnderstoodException("draft.why.shell");
     }
     List<String> command = words.get();

@@ -36,6 +36,9 @@ public final class PastedCommands {
   private static final Pattern INVISIBLE =
       Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Co}\\p{Cs}\\p{Zl}\\p{Zp}\\u00a0&&[^\\n\\t]]");
 
+  /** It is no secret, and a line needs it to deactivate a leaked key. */
+  private static final Pattern ACCESS_KEY_ID = Pattern.compile("A[KS]IA[A-Z0-9]{16}");
+
   private static final Pattern TRANSLATED = Pattern.compile("(?:kubectl|aws)\\s");
 
   /**
@@ -43,7 +46,7 @@ public final class PastedCommands {
    *
    * @param yaml the key {@code steps} with its list, without indentation. It belongs in a group
    *     with a gate, in a runbook whose {@code target} is the kind of the given one. It reads no
-   *     parameter, and each of its ids has a number or is the name of what the step does
+   *     parameter
    * @param notes why a line for kubectl or the AWS CLI has become a script, for the proposer
    */
   public record Steps(String yaml, List<Text> notes) {
@@ -96,7 +99,10 @@ public final class PastedCommands {
           Text.of("draft.pasted.invisible", lineAt(text, invisible.start()), code));
     }
     // Comments are recorded too, so the whole text is searched.
-    List<String> credentials = DraftText.credentials(text);
+    List<String> credentials =
+        DraftText.credentials(text).stream()
+            .filter(ACCESS_KEY_ID.asMatchPredicate().negate())
+            .toList();
     if (!credentials.isEmpty()) {
       int at = Math.max(0, text.indexOf(credentials.getFirst()));
       throw new RefusedLineException(Text.of("draft.pasted.secret", lineAt(text, at)));
@@ -120,29 +126,34 @@ public final class PastedCommands {
       throw new RefusedLineException(first, Text.of("draft.pasted.state-lost"));
     }
     boolean shares = SharedState.isSetBy(first, rest.subList(1, rest.size()));
-    Text why = Text.of("draft.why.shell");
-    if (first.on().isEmpty() && TRANSLATED.matcher(first.command()).lookingAt()) {
+    boolean translated = first.on().isEmpty() && TRANSLATED.matcher(first.command()).lookingAt();
+    Text why =
+        translated
+            ? Text.of("draft.why.shell")
+            : Text.of("draft.why.command", DraftText.line(first.command(), 40).split(" ", 2)[0]);
+    if (translated && !shares) {
       try {
-        if (!shares) {
-          steps.addAll(typed.steps(first, title(List.of(first))));
-          return 1;
-        }
+        steps.addAll(typed.steps(first, title(List.of(first))));
+        return 1;
       } catch (NotUnderstoodException e) {
+        UnfitScripts.check(first, e);
         why = e.text();
       }
-      notes.add(Text.of("draft.pasted.script", first.number(), why));
-    } else {
-      why = Text.of("draft.why.command", DraftText.line(first.command(), 40).split(" ", 2)[0]);
     }
+    UnfitScripts.check(first);
     if (place.isEmpty()) {
       throw new RefusedLineException(
           first, Text.of("draft.pasted.no-runner", why, places.choice()));
+    }
+    if (translated) {
+      notes.add(Text.of("draft.pasted.script", first.number(), why));
     }
     List<PastedLine> together =
         shares
             ? rest.stream().takeWhile(line -> places.of(line).equals(place)).toList()
             : List.of(first);
     if (shares) {
+      together.forEach(UnfitScripts::check);
       closed.add(place.get());
     }
     steps.add(script(together, place.get()));
@@ -157,6 +168,8 @@ public final class PastedCommands {
             place.runner(),
             "host",
             place.host().orElse(""),
+            "interpreter",
+            Bashisms.in(script) ? Bashisms.INTERPRETER : "",
             "script",
             new DraftStep.Verbatim(script),
             RunScript.UNBOUND,

@@ -26,6 +26,11 @@ record TypedLines(Draft draft, Target target) {
   /** The responder's shell is unknown, so a line works on the run's target or is refused. */
   private record OnTarget(PastedLine line, Target target) implements ShellSettings {
     @Override
+    public boolean exact() {
+      return true;
+    }
+
+    @Override
     public String currentNamespace() {
       throw new RefusedLineException(line, Text.of("draft.pasted.namespace"));
     }
@@ -49,38 +54,40 @@ record TypedLines(Draft draft, Target target) {
   List<DraftStep> steps(PastedLine line, String title) {
     List<DraftStep> translated =
         SingleCommand.translate(draft, new OnTarget(line, target), line.command());
-    if (translated.stream().anyMatch(DraftStep::hasDecisions)) {
-      throw new NotUnderstoodException("draft.why.differs");
-    }
-    boolean changes = translated.stream().anyMatch(DraftStep::changes);
+    boolean reads = translated.stream().noneMatch(DraftStep::changes);
     List<DraftStep> steps = new ArrayList<>();
-    // The translation also waits for the effect of a change, which the command does not.
-    for (DraftStep step : translated.stream().filter(one -> !changes || one.changes()).toList()) {
-      step.set("title", title);
-      if (changes) {
-        steps.addAll(protect(step));
-      } else {
+    for (DraftStep step : translated) {
+      if (reads) {
         // A run keeps only the results that something uses.
-        steps.add(step.set("evidence", title));
+        step.set("title", title).set("evidence", title);
+      } else if (step.changes()) {
+        protect(step.set("title", title), title, steps);
+      } else {
+        step.set(
+            "title", draft.text(step.id().isEmpty() ? "draft.pasted.gone" : "draft.pasted.before"));
       }
+      steps.add(step);
     }
     requireAccepted(steps);
     return steps;
   }
 
-  private List<DraftStep> protect(DraftStep change) {
+  /** Adds a read to the earlier steps if the change needs evidence, and they have none. */
+  private void protect(DraftStep change, String title, List<DraftStep> earlier) {
     ContractFacts facts = change.facts().orElseThrow();
     if (facts.inverse() instanceof Inverse.Unknown) {
-      change.set("undo", map("none", draft.text("draft.pasted.undo")));
+      change.set(
+          "undo",
+          RestoringSteps.of(draft, change, title)
+              .<Object>map(List::of)
+              .orElseGet(() -> map("none", draft.text("draft.pasted.undo"))));
     }
     if (facts.risk().atLeast(Risk.DISRUPTIVE)) {
       change.set("verify", map("none", draft.text("draft.pasted.verify")));
     }
-    if (!facts.risk().atLeast(Risk.IRREVERSIBLE)) {
-      return List.of(change);
+    if (facts.risk().atLeast(Risk.IRREVERSIBLE) && earlier.isEmpty()) {
+      earlier.add(draft.caller(change).set("title", draft.text("draft.evidence.caller")));
     }
-    String title = draft.text("draft.evidence.caller");
-    return List.of(draft.caller(change).set("title", title), change);
   }
 
   private void requireAccepted(List<DraftStep> steps) {
