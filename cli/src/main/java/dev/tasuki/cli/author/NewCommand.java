@@ -1,10 +1,13 @@
 package dev.tasuki.cli.author;
 
+import dev.tasuki.cli.Api;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
-import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.cli.ServerCommand;
+import dev.tasuki.cli.ShellWord;
 import dev.tasuki.cli.plugin.PluginProject;
 import dev.tasuki.cli.repository.NewRepository;
+import dev.tasuki.cli.run.RunPaths;
 import dev.tasuki.runbook.copy.Origin;
 import dev.tasuki.runbook.copy.ShippedCopy;
 import dev.tasuki.runbook.format.RunbookSkeleton;
@@ -13,6 +16,7 @@ import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -31,7 +35,7 @@ import picocli.CommandLine.Parameters;
       "Creates a runbook, a repository for runbooks, or a Java project.",
       "\"new ID\" writes a runbook, and \"new action NAME\" a Maven project."
     })
-public final class NewCommand extends TerminalCommand {
+public final class NewCommand extends ServerCommand {
   @Parameters(
       index = "0",
       arity = "0..1",
@@ -55,6 +59,13 @@ public final class NewCommand extends TerminalCommand {
   Optional<String> from = Optional.empty();
 
   @Option(
+      names = "--from-run",
+      paramLabel = "RUN",
+      description =
+          "Writes the steps of this one-off run, and a test. Only this needs the starter.")
+  Optional<String> fromRun = Optional.empty();
+
+  @Option(
       names = "--folder",
       paramLabel = "FOLDER",
       description = "Where to write ID.yaml or the project's folder. Default: the current folder.")
@@ -68,6 +79,10 @@ public final class NewCommand extends TerminalCommand {
 
   @Override
   public ExitCode execute() throws IOException {
+    if (fromRun.isPresent()
+        && (named.isEmpty() || from.isPresent() || action.isPresent() || repository.isPresent())) {
+      throw wrongUsage("cli.new.from-run.usage");
+    }
     if (repository.isPresent()) {
       if (named.isPresent() || from.isPresent()) {
         throw wrongUsage("repository.usage");
@@ -86,8 +101,7 @@ public final class NewCommand extends TerminalCommand {
     if (!id.matches("[a-z][a-z0-9]*(-[a-z0-9]+)*") || id.length() > 63) {
       throw wrongUsage("cli.new.id", id);
     }
-    Map<String, String> files =
-        from.isPresent() ? copy(from.get(), id) : Map.of(id + ".yaml", RunbookSkeleton.runbook(id));
+    Map<String, String> files = files(id);
     for (String name : files.keySet()) {
       if (Files.exists(folder.resolve(name))) {
         throw new CliException(ExitCode.NO, text("cli.new.exists", folder.resolve(name)));
@@ -100,10 +114,29 @@ public final class NewCommand extends TerminalCommand {
     }
     terminal().print(text("cli.new.done", folder.resolve(id + ".yaml")) + "\n");
     from.ifPresent(shipped -> explainCopy(shipped, id));
-    if (id.equals("action") && from.isEmpty()) {
+    if (fromRun.isPresent()) {
+      String test = folder.resolve(id + ".test.yaml").toString();
+      String where = ShellWord.of(folder.toString().isEmpty() ? "." : folder.toString());
+      terminal().print(text("cli.new.from-run.test", test, where) + "\n");
+    } else if (id.equals("action") && from.isEmpty()) {
       terminal().complain(text("cli.new.action.hint"));
     }
     return ExitCode.DONE;
+  }
+
+  private Map<String, String> files(String id) throws IOException {
+    if (fromRun.isEmpty()) {
+      return from.isPresent()
+          ? copy(from.get(), id)
+          : Map.of(id + ".yaml", RunbookSkeleton.runbook(id));
+    }
+    Api api = api();
+    String run = RunPaths.whole(fromRun.get());
+    return Map.of(
+        id + ".yaml",
+        new String(api.bytes(run + "/runbook?name=" + id), StandardCharsets.UTF_8),
+        id + ".test.yaml",
+        new String(api.bytes(run + "/runbook-test?name=" + id), StandardCharsets.UTF_8));
   }
 
   private void explainCopy(String shipped, String id) {

@@ -242,6 +242,36 @@ paths:
             text/plain:
               schema: { type: string }
         default: { $ref: "#/components/responses/Problem" }
+  /api/v1/runs/{id}/runbook:
+    parameters:
+      - $ref: "#/components/parameters/Run"
+    get:
+      operationId: getRunAsRunbook
+      summary: The steps of a one-off run, as a runbook
+      parameters:
+        - { name: name, in: query, required: true, description: The id of the new runbook., schema: { type: string } }
+      responses:
+        "200":
+          description: The text of the file NAME.yaml
+          content:
+            text/plain:
+              schema: { type: string }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/runs/{id}/runbook-test:
+    parameters:
+      - $ref: "#/components/parameters/Run"
+    get:
+      operationId: getRunAsRunbookTest
+      summary: A test of the runbook that a one-off run becomes
+      parameters:
+        - { name: name, in: query, required: true, description: The id of the new runbook., schema: { type: string } }
+      responses:
+        "200":
+          description: The text of the file NAME.test.yaml
+          content:
+            text/plain:
+              schema: { type: string }
+        default: { $ref: "#/components/responses/Problem" }
   /api/v1/runs/{id}/tables/{name}:
     parameters:
       - $ref: "#/components/parameters/Run"
