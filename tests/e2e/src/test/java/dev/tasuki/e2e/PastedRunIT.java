@@ -71,12 +71,6 @@ final class PastedRunIT {
     String kept = folder.resolve("kept").toString();
     String said = as(DemoPerson.TARO, "new", "fix-checkout", "--from-run", run, "--folder", kept);
     assertThat(said).contains("fix-checkout.test.yaml");
-    System.out.println(
-        "SEEN "
-            + request
-            + said
-            + Files.readString(Path.of(kept, "fix-checkout.yaml"))
-            + Files.readString(Path.of(kept, "fix-checkout.test.yaml")));
     assertThat(Cli.run(List.of("test", kept)).text()).contains("2 cases, all passed");
   }
 
