@@ -411,7 +411,6 @@ final class ForgeryIT {
         .contains("kubernetes.taint-node", "policy.one-off");
     assertRecorded("TSK311", run);
     recovery.assertUntouched();
-    deny(recovery, run);
   }
 
   /**
@@ -426,7 +425,7 @@ final class ForgeryIT {
     recovery.awaitApprovalRequest(run);
     List<String> actions = List.of("kubernetes.get", "kubernetes.cordon");
     try (Frontend temporal = new Frontend(sandbox)) {
-      sandbox.killWorker();
+      sandbox.endApplications();
       temporal.interpret(
           run,
           actions.stream()
@@ -439,7 +438,7 @@ final class ForgeryIT {
                                   temporal.activityInput(run, ActionPhase.LOOK.activityOf(action))))
                           .orElseThrow()))
               .toList());
-      sandbox.startWorker();
+      sandbox.startApplications();
       actions.forEach(action ->
           new WrittenBySandbox(sandbox)
               .awaitLine("logs", "TSK323: " + action + " of run", run, "before its approval"));
