@@ -13,6 +13,8 @@ import dev.tasuki.protocol.approval.GateRequest;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.protocol.policy.GatePolicies;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.draft.pasted.PastedCommands;
+import dev.tasuki.runbook.draft.pasted.ScriptPlaces;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -26,12 +28,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OneOffBoundsTest {
   private static final String SETTINGS =
@@ -72,7 +76,7 @@ class OneOffBoundsTest {
         one-off:
           - who: ["@sre", "api:holmes"]
             targets: [prod]
-            actions: [kubernetes.scale, aws.iam.*]
+            actions: [kubernetes.*, aws.iam.*]
             operations: [autoscaling SetDesiredCapacity, ec2 Describe*]
             runners: { hosts: { identity: app, secrets: [db] } }
             approvers: ["@sre", "@dba"]
@@ -232,6 +236,47 @@ class OneOffBoundsTest {
     assertThat(made.apply("api", previous).approvers()).contains("@sre");
     assertThatThrownBy(() -> made.apply("orders", previous)).hasMessageContaining("The undo of");
     assertThatThrownBy(() -> made.apply("api", "0")).hasMessageContaining("The undo of");
+  }
+
+  /** These become several steps, have an undo that is written out, or read an earlier step. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "kubectl -n shop scale deploy/api --replicas=6",
+        "kubectl -n shop set resources deploy/api -c api --limits=memory=1Gi",
+        "kubectl -n shop delete pod api-1",
+        "kubectl -n shop delete configmap old",
+        "kubectl -n shop rollout status deploy/api",
+        "kubectl drain n1 --ignore-daemonsets --delete-emptydir-data",
+        "aws autoscaling set-desired-capacity --auto-scaling-group-name web --desired-capacity 4",
+        "on hosts: cd /srv && ./fix.sh \"${HOME}\""
+      })
+  void whatAPastedLineBecomesLiesWithinTheBounds(String line) throws IOException {
+    Target cluster = new Target("prod", "cluster", "prod", "ap-northeast-1", "production", "@sre");
+    ScriptPlaces places = new ScriptPlaces(Optional.empty(), Optional.empty(), Set.of("hosts"));
+    String steps = PastedCommands.read(line, cluster, places, Locale.ENGLISH).yaml();
+    PinnedRunbook runbook =
+        OneOffRunbook.of(
+                OneOffBounds.of(configuration(RULES)),
+                Proposer.of(AIKO),
+                cluster,
+                steps,
+                Locale.ENGLISH)
+            .pin(List.of());
+    assertThat(Outline.of(runbook.definition()).placedSteps())
+        .extracting(it -> OneOffShape.label(it.step()))
+        .contains(line);
+  }
+
+  @Test
+  void aSecretIsNotPreviewedEvenIfItsActionIsAllowed() throws IOException {
+    Target cluster = new Target("prod", "cluster", "prod", "", "production", "@sre");
+    String steps =
+        "- { id: it, undo: { none: No. }, kubernetes.patch: { kind: Secret, namespace: shop, name: db, patch: { data: { a: b } } } }";
+    OneOffBounds bounds = OneOffBounds.of(configuration(RULES));
+    assertThatThrownBy(
+            () -> OneOffRunbook.of(bounds, Proposer.of(AIKO), cluster, steps, Locale.ENGLISH))
+        .hasMessageContaining("changes a Secret");
   }
 
   @Test

@@ -38,6 +38,7 @@ final class EveryEntranceTest {
           Map.entry("Reruns", "It takes the stored parameters of a run, as running again does."),
           Map.entry("FixStarts", "It takes parameters that a run has rendered, as a child does."),
           Map.entry("IncidentDiagnoses", "It only diagnoses."),
+          Map.entry("OneOffRuns", "It takes no parameters, only steps that are read as a file is."),
           Map.entry("ReadinessPairs", "It only starts dry runs."),
           Map.entry("DrillRuns", "It takes literals of a YAML file, as a schedule does."),
           Map.entry(
