@@ -57,7 +57,8 @@ final class KubectlChanges {
   List<DraftStep> uncordon(KubectlArguments arguments) {
     String node = node(arguments);
     Map<String, Object> with = map("node", node);
-    if (settings.exact() && !isOwn("kubernetes.cordon", with)) {
+    if (settings.exact()) {
+      // The action kubernetes.uncordon takes back only a cordon of the same run.
       return List.of(unset("uncordon", map("kind", "Node", "name", node), "/spec/unschedulable"));
     }
     requireOwn("kubernetes.cordon", with);
@@ -73,10 +74,6 @@ final class KubectlChanges {
         .input("to", "");
   }
 
-  private boolean isOwn(String action, Map<String, Object> with) {
-    return own.contains(List.<Object>of(action, with));
-  }
-
   private List<DraftStep> rolledOut(DraftStep change, KubectlObject object) {
     return settings.exact() || !object.isWorkload()
         ? List.of(change)
@@ -84,7 +81,7 @@ final class KubectlChanges {
   }
 
   private void requireOwn(String action, Map<String, Object> with) {
-    if (!isOwn(action, with)) {
+    if (!own.contains(List.<Object>of(action, with))) {
       throw new NotUnderstoodException("draft.why.foreign", action);
     }
   }

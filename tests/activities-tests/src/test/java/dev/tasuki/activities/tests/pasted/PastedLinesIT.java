@@ -15,6 +15,7 @@ import dev.tasuki.sandbox.tools.NeededTool;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.testing.LongSuite;
 import dev.tasuki.testing.OnlyInLongSuite;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ResourceText;
 import dev.tasuki.values.yaml.SourceText;
 import java.io.IOException;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -135,6 +137,24 @@ final class PastedLinesIT {
 
   private static List<String> without(List<String> these, List<String> those) {
     return these.stream().filter(one -> !those.contains(one)).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          kubectl get pods -n shop -l app=worker -o wide        | worker-
+          kubectl -n shop get cm settings -o yaml               | normal
+          kubectl -n shop describe deployment api               | ScalingReplicaSet
+          kubectl -n shop rollout status sts/cache              | "done":true
+          kubectl -n shop logs debug --tail=5                   | "container":"debug"
+          aws events list-rules --output table                  | nightly
+          """)
+  void aReadIsATypedStepWithAResult(String line, String expected) {
+    ComparedSystem system = line.startsWith("aws") ? account : cluster;
+
+    assertThat(Json.write(tasuki.run(steps(system.prepare(line))))).contains(expected);
   }
 
   @Test

@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /** Runs steps with the worker's handlers: it previews them all, then acts on what was approved. */
 final class StepsOnHandlers implements AutoCloseable {
@@ -91,15 +92,17 @@ final class StepsOnHandlers implements AutoCloseable {
             MonitoringApis.NONE);
   }
 
-  void run(List<Step.Action> steps) {
+  /** Returns their outputs. */
+  List<Object> run(List<Step.Action> steps) {
     String run = UUID.randomUUID().toString();
-    steps.stream()
-        .map(step -> previewed(handlers.find(step.action()).orElseThrow(), step, run))
-        .toList()
-        .forEach(Runnable::run);
+    List<Supplier<Object>> approved =
+        steps.stream()
+            .map(step -> previewed(handlers.find(step.action()).orElseThrow(), step, run))
+            .toList();
+    return approved.stream().map(Supplier::get).toList();
   }
 
-  private static <I extends Record> Runnable previewed(
+  private static <I extends Record> Supplier<Object> previewed(
       ActionHandler<I, ?> handler, Step.Action step, String run) {
     I input = Inputs.decode(handler.contract(), step.with());
     Optional<SortedMap<String, Object>> facts =
@@ -107,7 +110,7 @@ final class StepsOnHandlers implements AutoCloseable {
             ? Optional.of(
                 Json.tree(handler.look(input, attempt(step, run, Optional.empty())).facts()))
             : Optional.empty();
-    return () -> handler.act(input, attempt(step, run, facts));
+    return () -> handler.act(input, attempt(step, run, facts)).output();
   }
 
   private static Attempt attempt(
