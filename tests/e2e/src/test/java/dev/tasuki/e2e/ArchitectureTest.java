@@ -165,7 +165,8 @@ final class ArchitectureTest {
             "Importer",
             "RealCluster",
             "RingUnits",
-            "RingWatch");
+            "RingWatch",
+            "TypedLines");
   }
 
   @Test
