@@ -4,7 +4,7 @@
 # Passes its input on, and writes the first run id in it to the file "run".
 keep_run() {
   tee started
-  grep -o -E '[a-z]+:prod-a:[a-z0-9]+' started | head -n 1 >run
+  grep -o -E '[a-z_]+:prod-a:[a-z0-9]+' started | head -n 1 >run
 }
 
 # Prints the digest of that run's approval request, and fails if it has none yet.

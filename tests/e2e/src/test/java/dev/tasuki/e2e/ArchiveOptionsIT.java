@@ -81,7 +81,8 @@ final class ArchiveOptionsIT {
             .replace("environment: production", "environment: test")
             .replace(
                 "\npolicy:\n",
-                "\npolicy:\n  break-glass: { group: '@sre-oncall', review: '@sre-oncall' }\n")
+                "\npolicy:\n  break-glass: { group: '@sre-oncall', review: '@sre-oncall' }\n"
+                    + "  one-off: [{ who: [taro], targets: [prod-a], actions: [kubernetes.uncordon], approvers: ['@sre-oncall'] }]\n")
             .replace(
                 "\npeople:\n",
                 "\npeople:\n  on-call: { incident: { leader: jiro, may-take: [taro], rotation: { members: [hanako], from: 2026-01-05 } } }\n")
