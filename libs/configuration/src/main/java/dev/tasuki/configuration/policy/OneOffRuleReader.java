@@ -1,12 +1,11 @@
 package dev.tasuki.configuration.policy;
 
 import dev.tasuki.catalogue.ActionContract;
-import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.configuration.binding.Binder;
 import dev.tasuki.configuration.binding.Binder.ValueForm;
 import dev.tasuki.configuration.binding.CrossReferences.Kind;
 import dev.tasuki.configuration.binding.ValueForms;
-import dev.tasuki.configuration.plugin.OwnActions;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
@@ -24,12 +23,18 @@ final class OneOffRuleReader {
 
   private OneOffRuleReader() {}
 
-  static OneOffRule rule(Binder in, OwnActions own) {
+  /**
+   * Reads one rule.
+   *
+   * @param ofMissingPlugin reads a name that the catalogue lacks, if a plug-in may still bring it
+   */
+  static OneOffRule rule(
+      Binder in, Catalogue catalogue, Optional<ValueForm<String>> ofMissingPlugin) {
     OneOffRule rule =
         new OneOffRule(
             in.requiredValues("who", (who, _) -> ValueForms.declared(kindOf(who)).read(who, in)),
             in.requiredValues("targets", OneOffRuleReader::target),
-            in.values("actions", (name, _) -> action(name, in, own)),
+            in.values("actions", (name, _) -> action(name, in, catalogue, ofMissingPlugin)),
             in.values("operations", OPERATION),
             in.named(
                 "runners",
@@ -65,7 +70,8 @@ final class OneOffRuleReader {
         : ValueForms.declared(Kind.TARGET).read(name, in);
   }
 
-  private static Optional<String> action(Scalar name, Binder in, OwnActions own) {
+  private static Optional<String> action(
+      Scalar name, Binder in, Catalogue catalogue, Optional<ValueForm<String>> ofMissingPlugin) {
     String written = name.text();
     Text expected = Text.of("one-off.rule.action");
     if (OneOffRule.hasOwnKey(written)) {
@@ -75,13 +81,12 @@ final class OneOffRuleReader {
       return in.isNo(
           name, expected, Text.of("write.two-examples", "kubernetes.scale", "kubernetes.*"));
     }
-    List<String> known =
-        own.declaredIn(StandardCatalogue.get()).all().stream().map(ActionContract::name).toList();
+    List<String> known = catalogue.all().stream().map(ActionContract::name).toList();
     if (known.stream().anyMatch(action -> OneOffRule.fits(written, action))) {
       return Optional.of(written);
     }
-    return own.folder().isPresent() || !own.problems().isEmpty()
-        ? PolicyReader.ofMissingPlugin(name, in)
+    return ofMissingPlugin.isPresent()
+        ? ofMissingPlugin.get().read(name, in)
         : in.isNo(
             name,
             expected,

@@ -59,7 +59,7 @@ public final class PolicyReader {
     Optional<Boolean> alertIsRequester = in.yaml().bool("alert-is-requester");
     List<StandingRule> standing = in.list("standing", Text.of("subject.rule"), StandingRule::read);
     List<OneOffRule> oneOff =
-        in.list("one-off", Text.of("subject.rule"), rule -> OneOffRuleReader.rule(rule, own));
+        in.list("one-off", Text.of("subject.rule"), rule -> oneOff(rule, own));
     if (breakGlass.isEmpty() && oneOff.stream().anyMatch(OneOffRule::breakGlass)) {
       in.refuse(
           "one-off",
@@ -85,6 +85,17 @@ public final class PolicyReader {
         oneOff);
   }
 
+  private static OneOffRule oneOff(Binder in, OwnActions own) {
+    return OneOffRuleReader.rule(
+        in,
+        own.declaredIn(StandardCatalogue.get()),
+        mayLackActions(own) ? Optional.of(PolicyReader::ofMissingPlugin) : Optional.empty());
+  }
+
+  private static boolean mayLackActions(OwnActions own) {
+    return own.folder().isPresent() || !own.problems().isEmpty();
+  }
+
   private static Optional<ContainFirst> containFirst(Binder in, OwnActions own) {
     Catalogue catalogue = own.declaredIn(StandardCatalogue.get());
     List<String> changes =
@@ -94,12 +105,11 @@ public final class PolicyReader {
             .toList();
     ValueForm<String> change =
         ValueForms.oneOf(changes, Text.of("noun.change"), Text.of("known.actions"));
-    boolean mayLackActions = own.folder().isPresent() || !own.problems().isEmpty();
     List<String> actions =
         in.requiredValues(
             "actions",
             (name, _) ->
-                mayLackActions && catalogue.find(name.text()).isEmpty()
+                mayLackActions(own) && catalogue.find(name.text()).isEmpty()
                     ? ofMissingPlugin(name, in)
                     : change.read(name, in));
     List<String> undoes =
@@ -114,7 +124,7 @@ public final class PolicyReader {
   }
 
   /** Only warns, because a broken or missing jar must not keep Tasuki from starting. */
-  static Optional<String> ofMissingPlugin(YamlNode.Scalar name, Binder in) {
+  private static Optional<String> ofMissingPlugin(YamlNode.Scalar name, Binder in) {
     in.yaml()
         .problems()
         .add(
