@@ -3,6 +3,7 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.console.Visitor;
+import dev.tasuki.e2e.documents.ShownConfiguration;
 import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
@@ -112,8 +113,9 @@ final class UpIT {
   }
 
   private void pastedCommandsChangeTheDeployment() throws IOException {
-    String page = Files.readString(TestingTasuki.home().resolve("docs/start/scenarios.md"));
-    Path pasted = Files.writeString(folder.resolve("pasted"), found("(?s)<<'EOF'\n(.*?)EOF", page));
+    String shown = ShownConfiguration.PASTED_COMMANDS.text();
+    Path pasted =
+        Files.writeString(folder.resolve("pasted"), found("(?s)<<'EOF'\n(.*?)EOF", shown));
     String run =
         found(
             "Started (\\S+)",
