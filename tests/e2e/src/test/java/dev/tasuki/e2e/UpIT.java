@@ -3,7 +3,6 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.console.Visitor;
-import dev.tasuki.e2e.documents.ShownConfiguration;
 import dev.tasuki.e2e.fixture.TestingTasuki;
 import dev.tasuki.processes.Await;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
@@ -113,9 +112,10 @@ final class UpIT {
   }
 
   private void pastedCommandsChangeTheDeployment() throws IOException {
-    String shown = ShownConfiguration.PASTED_COMMANDS.text();
+    String page = Files.readString(TestingTasuki.home().resolve("docs/start/scenarios.md"));
     Path pasted =
-        Files.writeString(folder.resolve("pasted"), found("(?s)<<'EOF'\n(.*?)EOF", shown));
+        Files.writeString(
+            folder.resolve("pasted"), found("(?s)```text\n(kubectl .*?\n)\\.\n", page));
     String run =
         found(
             "Started (\\S+)",

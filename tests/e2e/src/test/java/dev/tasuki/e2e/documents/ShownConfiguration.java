@@ -19,7 +19,6 @@ public enum ShownConfiguration {
   DATADOG_PAYLOAD("docs/operate/alert-sources.md", "json", "$ALERT_ID"),
   MCP_CLIENT("docs/operate/agents.md", "json", "mcpServers"),
   SERVICE_ACCOUNTS("docs/start/production.md", "sh", "kind: Secret"),
-  PASTED_COMMANDS("docs/start/scenarios.md", "sh", "tasuki do"),
   JOURNAL_TABLE("docs/operate/journal.md", "sql", "tasuki_journal"),
   TEMPORAL_DYNAMIC_CONFIG("docs/operate/operations.md", "yaml", "MaxPollRPS"),
   PROBE_TABLE("docs/write/probes.md", "sql", "tasuki_probe"),
