@@ -47,6 +47,7 @@
     </div>
     <aside class="stack">
       <div id="facts" data-live>@template.run.facts(visit = visit, page = page)</div>
+      @if(page.offersNextCommand())<a class="button" href="${PagePaths.oneOff("after", run.id())}">${words.text("view.one-off.next")}</a>@endif
       <div id="again" data-live>@if(page.offersAgain())<a class="button" href="${PagePaths.again(run.runbook(), run.id())}">${words.text("again.button")}</a>@endif</div>
       <div id="controls" data-live>@template.parts.actions(visit = visit, forms = page.controls())</div>
       <div id="standing" data-live>@if(page.offersStanding())<a class="button" href="${PagePaths.standingRequest(run.id())}">${words.text("web.standing.request")}</a>@endif</div>

@@ -7,7 +7,7 @@
 @param RunbookScreen.Listing page
 !{var words = visit.words(); var incident = visit.query().get("incident");}
 @template.parts.layout(visit = visit, title = words.text("web.nav.runbooks"), section = "runbooks", body = @`
-  <header class="top"><div class="grow"><h1>${words.text("web.nav.runbooks")}</h1></div></header>
+  <header class="top"><div class="grow"><h1>${words.text("web.nav.runbooks")}</h1></div>@if(page.offersOneOff())<a class="button" href="${PagePaths.oneOff("incident", incident)}">${words.text("view.one-off.offer")}</a>@endif</header>
   <form class="search" action="/console/runbooks" role="search">
     @if(!incident.isEmpty())<input type="hidden" name="incident" value="${incident}">@endif
     <input type="search" name="q" value="${page.words()}" placeholder="${words.text("web.runbooks.search")}" aria-label="${words.text("web.runbooks.search")}">

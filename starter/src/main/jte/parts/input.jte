@@ -32,6 +32,8 @@
     @if(input.type().equals("area"))
       <%-- A browser drops the first line end of a text area. --%>
       <textarea name="${input.name()}" rows="2" required="${input.required()}">${value.startsWith("\n") ? "\n" + value : value}</textarea>
+    @elseif(input.type().equals("code"))
+      <textarea name="${input.name()}" class="code" rows="6" required="${input.required()}" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false">${value.startsWith("\n") ? "\n" + value : value}</textarea>
     @elseif(input.type().equals("moment"))
       <input type="datetime-local" name="${input.name()}" value="${value}" required="${input.required()}" step="${value.length() > "2027-01-01T00:00".length() ? "any" : null}">
       <input type="hidden" name="${input.name() + FormValues.ZONE}" value="${words.zone().getId()}">

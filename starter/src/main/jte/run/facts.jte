@@ -1,3 +1,4 @@
+@import dev.tasuki.runs.start.OneOff
 @import dev.tasuki.runs.view.parts.RunLock
 @import dev.tasuki.runs.view.ResultTable
 @import dev.tasuki.starter.console.PagePaths
@@ -9,7 +10,7 @@
 !{var words = visit.words(); var run = page.run();}
 <section class="card pad stack">
   <dl class="properties">
-    <dt>${words.text("web.runbook")}</dt><dd><a href="${PagePaths.runbook(run.runbook())}">${run.runbook()}</a></dd>
+    <dt>${words.text("web.runbook")}</dt><dd>@if(OneOff.is(run.runbook()))${words.text("one-off.title")}@else<a href="${PagePaths.runbook(run.runbook())}">${run.runbook()}</a>@endif</dd>
     @if(page.parent().isPresent())
       <dt>${words.text("web.run.parent")}</dt><dd><a href="${PagePaths.run(page.parent().get())}">${words.text("web.run.parent.open")}</a></dd>
     @endif

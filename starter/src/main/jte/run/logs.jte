@@ -11,7 +11,7 @@
     <div class="grow script-log">
       <p class="facts">
         <span title="${log.step()}"><strong>${StepRow.title(output.run(), log.step(), words.language())}</strong></span>
-        <span>${log.place()}</span>
+        @if(!log.place().isEmpty())<span>${log.place()}</span>@endif
         <span class="muted">@template.parts.time(words = words, at = log.started())</span>
         @if(searched || output.isShortened(log))<span><a href="${PagePaths.run(output.run().id())}/output?log=${log.id()}">${words.text("web.output.whole")}</a></span>@endif
       </p>

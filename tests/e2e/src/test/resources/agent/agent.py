@@ -1,7 +1,9 @@
 """Plays an agent with the official MCP client, and prints the answer of each tool as JSON.
 
-agent.py propose URL NODE    from an alert's text to a proposal, by streamable HTTP
-agent.py read SERVERS RUN    reads a run through the command in this JSON
+agent.py propose URL NODE          from an alert's text to a proposal, by streamable HTTP
+agent.py commands URL TEXT HOST    proposes commands, whose scripts run on this host
+agent.py output URL RUN            reads the output of a run
+agent.py read SERVERS RUN          reads a run through the command in this JSON
 
 TASUKI_TOKEN is the agent's token.
 """
@@ -10,6 +12,7 @@ import asyncio
 import json
 import os
 import sys
+from contextlib import asynccontextmanager
 
 import httpx2
 from mcp import Client, StdioServerParameters
@@ -35,12 +38,18 @@ async def settled(client, tool, **arguments):
     return run
 
 
-async def propose(url, node):
+@asynccontextmanager
+async def connected(url):
     headers = {"Authorization": "Bearer " + os.environ["TASUKI_TOKEN"]}
     async with (
         httpx2.AsyncClient(headers=headers, timeout=120, trust_env=False) as http,
         Client(streamable_http_client(url, http_client=http)) as client,
     ):
+        yield client
+
+
+async def propose(url, node):
+    async with connected(url) as client:
         tools = (await client.list_tools()).tools
         ANSWERS["readOnly"] = [tool.name for tool in tools if tool.annotations.read_only_hint]
         alert = f"[FIRING:1] KubeNodeNotReady: {node} has been unready for more than 15 minutes."
@@ -59,11 +68,22 @@ async def propose(url, node):
         await call(client, "list_failures")
 
 
+async def commands(url, text, host):
+    async with connected(url) as client:
+        await settled(client, "propose_commands", commands=text, runner="web", host=host, reason="It hangs")
+
+
+async def output(url, run):
+    async with connected(url) as client:
+        await call(client, "get_output", run=run)
+
+
 async def read(servers, run):
     bridge = StdioServerParameters(**json.loads(servers)["mcpServers"]["tasuki"], env=dict(os.environ))
     async with Client(stdio_client(bridge)) as client:
         await call(client, "get_run", run=run)
 
 
-asyncio.run({"propose": propose, "read": read}[sys.argv[1]](*sys.argv[2:]))
+PLAYS = {"propose": propose, "commands": commands, "output": output, "read": read}
+asyncio.run(PLAYS[sys.argv[1]](*sys.argv[2:]))
 print(json.dumps(ANSWERS))

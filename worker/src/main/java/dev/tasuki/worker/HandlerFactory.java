@@ -294,7 +294,10 @@ final class HandlerFactory {
           Optional.of(
               counts.counted(
                   new Announcer(
-                      api, announcing(configuration, slack.get(), side), around, routing)));
+                      api,
+                      announcing(configuration, slack.get(), side, payloads),
+                      around,
+                      routing)));
       engine.add(
           counts.counted(new TellOfBreaker(api, slack.get().channel(), configuration.language())));
     }
@@ -416,7 +419,10 @@ final class HandlerFactory {
   }
 
   private static Announcer.Settings announcing(
-      TasukiConfiguration configuration, SlackConfiguration slack, SideWatch side) {
+      TasukiConfiguration configuration,
+      SlackConfiguration slack,
+      SideWatch side,
+      PayloadStores payloads) {
     return new Announcer.Settings(
         view -> slack.routing().of(view.runbook(), view.target(), slack.channel()),
         channel -> slack.routing().language(channel).orElse(configuration.language()),
@@ -425,6 +431,7 @@ final class HandlerFactory {
                 && Stream.of(configuration.worker().restoredAt(), side.lastFailover())
                     .flatMap(Optional::stream)
                     .noneMatch(announcement.view().start().at()::isBefore),
+        payloads.store(),
         InstantSource.system());
   }
 }

@@ -11,6 +11,7 @@ import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.Keeping;
 import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.runs.payload.PayloadStore;
+import dev.tasuki.runs.payload.SharedStore;
 import dev.tasuki.values.altered.AlterationLog;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
@@ -18,6 +19,7 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
@@ -33,11 +35,16 @@ final class Answers {
   static final int STORED_ANSWER_BYTES = 4 * 1024 * 1024;
 
   private final StepEvidence evidence;
+  private final ResultLogs results;
   private final int mostBytes;
   private final Text advice;
 
   Answers(Optional<PayloadStore> store) {
     this.evidence = new StepEvidence(store);
+    this.results =
+        new ResultLogs(
+            store.filter(SharedStore.class::isInstance).map(SharedStore.class::cast),
+            InstantSource.system());
     this.mostBytes = store.isPresent() ? STORED_ANSWER_BYTES : ANSWER_BYTES;
     this.advice =
         store.isPresent()
@@ -96,6 +103,7 @@ final class Answers {
    * @throws RunbookException when it is too large, or evidence of a read cannot be stored
    */
   ActionAnswer reduced(ActionAnswer answer, ContractFacts facts, ActionCall call) {
+    results.keep(call, facts.action(), answer.output());
     if (call.keeping().isEmpty()) {
       return bounded(answer, facts);
     }

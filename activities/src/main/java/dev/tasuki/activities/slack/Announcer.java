@@ -4,6 +4,7 @@ import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Announced;
 import dev.tasuki.protocol.activity.Announcement;
+import dev.tasuki.runs.payload.SharedStore;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.slack.run.MessageContext;
 import java.time.Duration;
@@ -55,11 +56,13 @@ public final class Announcer implements EngineActivity<Announcement, Announced> 
    * @param channels ids for a run, in the order in which they are tried; at least one
    * @param language of a channel
    * @param firstAttempt whether nothing can have been posted that the run has not heard of
+   * @param store has the output of steps; absent where none is configured
    */
   public record Settings(
       Function<RunView, List<String>> channels,
       Function<String, Locale> language,
       Predicate<Announcement> firstAttempt,
+      Optional<SharedStore> store,
       InstantSource clock) {}
 
   public Announcer(
@@ -121,7 +124,8 @@ public final class Announcer implements EngineActivity<Announcement, Announced> 
                 announcement,
                 new PostedMessages(slack, turns, announcement, channel, complete, language),
                 language,
-                ofRun)
+                ofRun,
+                settings.store())
             .send();
       } catch (SlackFailure e) {
         if (!e.channelUnusable() || !channels.hasNext()) {

@@ -89,9 +89,12 @@ final class PostedMessages {
     if (has(wanted.key()) || (reply && !has(RunThread.RUN))) {
       return;
     }
+    boolean needsResponders = reply && !wanted.key().startsWith(ThreadOutput.KEY);
     SlackApi.Place place =
         new SlackApi.Place(
-            channel, reply ? Optional.of(at(RunThread.RUN).ts()) : Optional.empty(), reply);
+            channel,
+            reply ? Optional.of(at(RunThread.RUN).ts()) : Optional.empty(),
+            needsResponders);
     MessageMetadata mark = mark(wanted.key(), wanted.step());
     Limit here = Limit.ofChannel(channel);
     takeTurn(complete ? List.of(Limit.POSTS, here) : List.of(Limit.POSTS, Limit.READS, here));

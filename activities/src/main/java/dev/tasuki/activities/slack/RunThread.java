@@ -2,6 +2,7 @@ package dev.tasuki.activities.slack;
 
 import dev.tasuki.protocol.activity.Announced;
 import dev.tasuki.protocol.activity.Announcement;
+import dev.tasuki.runs.payload.SharedStore;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.OpenApproval;
 import dev.tasuki.slack.blockkit.SlackMessage;
@@ -9,6 +10,7 @@ import dev.tasuki.slack.run.ApprovalRequestMessage;
 import dev.tasuki.slack.run.DrillMark;
 import dev.tasuki.slack.run.LeftOpenMessage;
 import dev.tasuki.slack.run.MessageContext;
+import dev.tasuki.slack.run.OutputBlocks;
 import dev.tasuki.slack.run.ReminderMessage;
 import dev.tasuki.slack.run.RunMessage;
 import dev.tasuki.slack.run.Wait;
@@ -30,15 +32,22 @@ final class RunThread {
   private final Locale language;
   private final MessageContext around;
   private final WaitMessage waitMessage;
+  private final ThreadOutput output;
 
   RunThread(
-      Announcement announcement, PostedMessages posted, Locale language, MessageContext around) {
+      Announcement announcement,
+      PostedMessages posted,
+      Locale language,
+      MessageContext around,
+      Optional<SharedStore> store) {
     this.announcement = announcement;
     this.view = announcement.view();
     this.posted = posted;
     this.language = language;
     this.around = around;
     this.waitMessage = new WaitMessage(language, around);
+    this.output =
+        new ThreadOutput(store, new OutputBlocks(view, around.pages().apply(view), language));
   }
 
   Announced send() {
@@ -54,6 +63,10 @@ final class RunThread {
         // Somebody may have deleted one.
       } while (wanted.stream().anyMatch(message -> !posted.has(message.key())));
       close();
+      for (PostedMessages.Wanted message : output.wanted(posted::has)) {
+        posted.post(marked(message));
+        posted.update(marked(message));
+      }
       return posted.answer(Optional.empty());
     } catch (SlackTurns.NotYet e) {
       return posted.answer(Optional.of(e.after));
@@ -98,9 +111,11 @@ final class RunThread {
               due.message(),
               due.about().since().orElse(view.start().at())));
     }
-    return all.stream()
-        .map(it -> new PostedMessages.Wanted(it.key(), it.step(), marked(it.message()), it.since()))
-        .toList();
+    return all.stream().map(this::marked).toList();
+  }
+
+  private PostedMessages.Wanted marked(PostedMessages.Wanted it) {
+    return new PostedMessages.Wanted(it.key(), it.step(), marked(it.message()), it.since());
   }
 
   private SlackMessage marked(SlackMessage message) {

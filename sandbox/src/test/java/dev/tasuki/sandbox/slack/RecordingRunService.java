@@ -7,6 +7,8 @@ import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.DelayedStart;
 import dev.tasuki.protocol.api.DelayedStartRequest;
 import dev.tasuki.protocol.api.Links;
+import dev.tasuki.protocol.api.OneOffPlan;
+import dev.tasuki.protocol.api.OneOffRequest;
 import dev.tasuki.protocol.api.OpenFailure;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.RepeatedStart;
@@ -30,9 +32,12 @@ import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.parts.RunLock;
+import dev.tasuki.runs.view.run.StepOutput;
 import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.failure.OpenFailures;
 import dev.tasuki.starter.lock.RunLocks;
+import dev.tasuki.starter.oneoff.OneOffForms;
+import dev.tasuki.starter.output.LatestOutput;
 import dev.tasuki.starter.run.StartChoices;
 import dev.tasuki.starter.slack.dialog.RunService;
 import dev.tasuki.starter.slack.dialog.RunService.OpenRun;
@@ -69,6 +74,7 @@ final class RecordingRunService implements RunService {
   volatile List<OpenRun> open = List.of();
   volatile Supplier<List<OpenFailure>> failures = List::of;
   volatile List<ScheduleSummary> schedules = List.of();
+  volatile List<StepOutput> output = List.of();
   volatile List<Pause> pauses = List.of();
   volatile StartChoices startable =
       new StartChoices(List.of("prod-a", "prod-b"), List.of(Mode.values()));
@@ -154,6 +160,32 @@ final class RecordingRunService implements RunService {
         List.of(),
         List.of(),
         List.of());
+  }
+
+  @Override
+  public OneOffForms.Choices oneOffChoices(Person person) {
+    return new OneOffForms.Choices(startable.targets(), List.of("hosts"));
+  }
+
+  @Override
+  public OneOffRequest filledOneOff(Person person, OneOffRequest given) {
+    return given;
+  }
+
+  @Override
+  public OneOffPlan planOneOff(Person person, OneOffRequest request) {
+    orders.add(request);
+    throw new RunbookException(RunbookError.NOT_ALLOWED, "no rule allows these commands");
+  }
+
+  @Override
+  public StartAnswer startOneOff(Person person, OneOffRequest request, String id) {
+    throw new AssertionError("a proposal without a plan was started");
+  }
+
+  @Override
+  public LatestOutput output(Person person, String run, String step, Locale language) {
+    return new LatestOutput(view, output, true);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.tasuki.sandbox.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.tasuki.protocol.api.CloseRequest;
 import dev.tasuki.protocol.api.FreezeRequest;
@@ -15,11 +16,14 @@ import dev.tasuki.runs.view.loop.ItemGroup;
 import dev.tasuki.runs.view.loop.ItemState;
 import dev.tasuki.runs.view.loop.LeftOut;
 import dev.tasuki.runs.view.loop.LoopView;
+import dev.tasuki.runs.view.run.StepOutput;
 import dev.tasuki.slack.run.RunButtons;
 import dev.tasuki.starter.run.StartChoices;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -221,6 +225,52 @@ final class SlackCommandsTest {
     assertThat(fixture.service.orders)
         .singleElement()
         .hasFieldOrPropertyWithValue("note", "It was needed");
+  }
+
+  @Test
+  void refusedCommandsStayInTheFormAsTheyWereTyped() throws Exception {
+    alice.command(
+        "DO --target=prod-a —reason 「It is down」 --runner hosts\necho 'a\" && b' --target x");
+
+    assertThat(alice.awaitWindow("no rule allows").json().findValuesAsText("initial_value"))
+        .containsExactly("echo 'a\" && b' --target x", "It is down");
+    alice.fill("commands", "echo '&amp;' <http://a.b|a.b>").submit();
+    assertThat(fixture.service.orders)
+        .extracting("commands", "target", "runner")
+        .containsExactly(
+            tuple(
+                Optional.of("echo 'a\" && b' --target x"),
+                Optional.of("prod-a"),
+                Optional.of("hosts")),
+            tuple(
+                Optional.of("echo '&amp;' <http://a.b|a.b>"),
+                Optional.of("prod-a"),
+                Optional.of("hosts")));
+    told("do --targt prod-a ls", "takes no \"targt\"");
+    told("do --reason “never closed ls", "reason");
+    told("do " + "x".repeat(3_001), "Divide them");
+  }
+
+  @Test
+  void theOutputOfARunFitsOneMessageAndSaysWhereTheRestIs() throws Exception {
+    List<String> lines = Collections.nCopies(2_000, "<!channel> \"".repeat(40));
+    StepOutput step =
+        new StepOutput(
+            "restart",
+            "*".repeat(300),
+            Optional.empty(),
+            "web-1",
+            lines.subList(0, 5),
+            lines,
+            false);
+    fixture.service.output = Collections.nCopies(5, step);
+
+    alice.command("logs 7f3");
+
+    ChannelMessage reply = alice.awaitTold("The output of");
+    assertThat(reply.text()).doesNotContain("channel");
+    assertThat(Json.write(reply.blocks()))
+        .contains("Parts of the output are left out", "only the latest steps", "tasuki logs");
   }
 
   private String told(String line, String awaited) throws InterruptedException {

@@ -19,6 +19,7 @@ import dev.tasuki.processes.Await;
 import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.protocol.notice.PageRequest;
 import dev.tasuki.protocol.notice.Paged;
+import dev.tasuki.runs.payload.SharedStore;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.fake.Content;
@@ -134,6 +135,10 @@ public final class SlackFixture implements AutoCloseable {
   }
 
   public Announcer announcer(Locale language) {
+    return announcer(language, Optional.empty());
+  }
+
+  public Announcer announcer(Locale language, Optional<SharedStore> store) {
     SlackRouting routing = configuration.slack().orElseThrow().routing();
     return new Announcer(
         api,
@@ -141,6 +146,7 @@ public final class SlackFixture implements AutoCloseable {
             view -> routing.of(view.runbook(), view.target(), CHANNEL),
             channel -> routing.language(channel).orElse(language),
             _ -> true,
+            store,
             clock),
         around(),
         new IncidentRouting(Optional.of(incidents)));

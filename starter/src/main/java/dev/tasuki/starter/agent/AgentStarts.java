@@ -3,15 +3,19 @@ package dev.tasuki.starter.agent;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.incidents.model.IncidentCommand;
+import dev.tasuki.protocol.api.OneOffRequest;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
+import dev.tasuki.protocol.oneoff.Proposer;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.OneOff;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.client.ClientStarts;
 import dev.tasuki.starter.incident.Incidents;
+import dev.tasuki.starter.oneoff.OneOffRuns;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.TemporalRuns;
@@ -47,6 +51,7 @@ final class AgentStarts {
   private final TemporalRuns temporal;
   private final ClientStarts clients;
   private final Incidents incidents;
+  private final OneOffRuns oneOff;
   private final AgentRates rates;
   private final Audit audit;
   private final Clock clock;
@@ -57,6 +62,7 @@ final class AgentStarts {
       TemporalRuns temporal,
       ClientStarts clients,
       Incidents incidents,
+      OneOffRuns oneOff,
       AgentRates rates,
       Audit audit,
       Clock clock) {
@@ -65,6 +71,7 @@ final class AgentStarts {
     this.temporal = temporal;
     this.clients = clients;
     this.incidents = incidents;
+    this.oneOff = oneOff;
     this.rates = rates;
     this.audit = audit;
     this.clock = clock;
@@ -77,10 +84,32 @@ final class AgentStarts {
    *     AGENT_RATE}
    */
   StartAnswer start(Person agent, Optional<String> member, StartRequest request) {
+    return audited(
+        agent,
+        request.runbook(),
+        () -> counted(agent, () -> join(allowed(agent, member, request)), run -> !run.joined()));
+  }
+
+  /**
+   * Starts a one-off run that a rule lets both the agent and its member propose. An agent confirms
+   * no plan: the answer has the steps, and nothing runs before their approval.
+   *
+   * @throws RunbookException as {@link OneOffRuns#plan}; {@code AGENT_RATE}
+   */
+  StartAnswer start(Person agent, Optional<String> member, OneOffRequest request) {
+    Proposer proposer =
+        new Proposer(
+            audited(agent, OneOff.ID, () -> requester(agent, member)), Optional.of(agent.name()));
+    OneOffRequest confirmed = request.confirmed(oneOff.plan(proposer, request));
+    RunStart start = oneOff.allowed(proposer, confirmed, Optional.of("agent"));
+    return audited(agent, OneOff.ID, () -> counted(agent, () -> join(start), run -> !run.joined()));
+  }
+
+  private <T> T audited(Person agent, String runbook, Supplier<T> work) {
     try {
-      return counted(agent, () -> join(allowed(agent, member, request)), run -> !run.joined());
+      return work.get();
     } catch (RunbookException e) {
-      audit.refused("start", agent.name(), request.runbook(), e);
+      audit.refused("start", agent.name(), runbook, e);
       throw e;
     }
   }

@@ -4,6 +4,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.ApiSettings;
+import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
@@ -17,6 +18,8 @@ import dev.tasuki.starter.failure.RunsAgain;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
+import dev.tasuki.starter.output.LatestOutput;
+import dev.tasuki.starter.output.RunOutputs;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.listing.RunFilter;
 import dev.tasuki.starter.run.listing.RunIndex;
@@ -47,6 +50,7 @@ final class AgentTools {
   private final AgentStarts starts;
   private final RunsAgain again;
   private final OpenFailures failures;
+  private final RunOutputs outputs;
   private final Clock clock;
 
   AgentTools(
@@ -57,6 +61,7 @@ final class AgentTools {
       AgentStarts starts,
       RunsAgain again,
       OpenFailures failures,
+      RunOutputs outputs,
       Clock clock) {
     this.configuration = configuration;
     this.runbooks = runbooks;
@@ -65,6 +70,7 @@ final class AgentTools {
     this.starts = starts;
     this.again = again;
     this.failures = failures;
+    this.outputs = outputs;
     this.clock = clock;
   }
 
@@ -76,10 +82,18 @@ final class AgentTools {
       case PLAN -> LibraryAnswers.Plan.of(runs.plan(agent, request(agent, in, anyMode(agent))));
       case DIAGNOSE -> start(agent, in, request(agent, in, Mode.DIAGNOSE));
       case PROPOSE -> start(agent, in, request(agent, in, Mode.EXECUTE));
+      case PROPOSE_COMMANDS ->
+          started(agent, in, starts.start(agent, in.optional("member"), in.oneOff()));
       case RUN_AGAIN ->
           start(
               agent, in, again.identical(agent, in.required("run")).because(in.required("reason")));
       case GET_RUN -> settled(agent, runs.find(agent, in.required("run")), in, false);
+      case GET_OUTPUT -> {
+        RunPage page = runs.page(agent, runs.find(agent, in.required("run")));
+        String step = in.optional("step").orElse("");
+        yield OutputAnswer.of(
+            LatestOutput.of(page.view(), outputs.of(page), step, Locale.ENGLISH), page.links());
+      }
       case LIST_OPEN -> open(agent);
       case GET_INCIDENT ->
           ObservedAnswers.Incident.of(incidents.view(agent, in.required("incident")));
@@ -132,7 +146,10 @@ final class AgentTools {
   }
 
   private ObservedAnswers.Run start(Person agent, ToolInput in, StartRequest request) {
-    StartAnswer started = starts.start(agent, in.optional("member"), request);
+    return started(agent, in, starts.start(agent, in.optional("member"), request));
+  }
+
+  private ObservedAnswers.Run started(Person agent, ToolInput in, StartAnswer started) {
     try {
       return settled(agent, started.id(), in, started.joined());
     } catch (RunbookException e) {

@@ -1,7 +1,9 @@
 package dev.tasuki.starter.agent;
 
+import dev.tasuki.protocol.api.OneOffRequest;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.runs.start.Mode;
+import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +25,19 @@ record ToolInput(Map<String, Object> arguments) {
   Duration patience() {
     return Duration.ofSeconds(
         arguments.get("wait_seconds") instanceof Number given ? given.intValue() : USUAL_WAIT);
+  }
+
+  OneOffRequest oneOff() {
+    return new OneOffRequest(
+        optional("target"),
+        optional("reason"),
+        optional("commands"),
+        Optional.ofNullable(arguments.get("steps")).map(Json::write),
+        optional("runner"),
+        optional("host"),
+        optional("incident"),
+        Optional.empty(),
+        Optional.empty());
   }
 
   StartRequest start(Mode mode, Optional<String> usualTarget) {

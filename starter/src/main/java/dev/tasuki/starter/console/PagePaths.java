@@ -59,6 +59,13 @@ public final class PagePaths {
     return run(run) + "/tables/" + WebUi.encoded(output);
   }
 
+  /** The form of a one-off run, filled in from an earlier run ({@code after}) or an incident. */
+  public static String oneOff(String source, String id) {
+    return ConsoleLinks.ROOT
+        + "/one-off"
+        + (id.isEmpty() ? "" : "?" + source + "=" + WebUi.encoded(id));
+  }
+
   public static String delayedStarts() {
     return ConsoleLinks.ROOT + "/delayed";
   }

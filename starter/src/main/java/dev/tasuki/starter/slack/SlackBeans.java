@@ -17,6 +17,9 @@ import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.lock.RunLocks;
 import dev.tasuki.starter.oncall.OnCallShifts;
+import dev.tasuki.starter.oneoff.OneOffForms;
+import dev.tasuki.starter.oneoff.OneOffRuns;
+import dev.tasuki.starter.output.RunOutputs;
 import dev.tasuki.starter.pause.StarterSide;
 import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.run.RunViewers;
@@ -89,10 +92,13 @@ final class SlackBeans {
       RunsAgain again,
       DelayedStarts delayed,
       OpenFailures failures,
-      Schedules schedules) {
+      Schedules schedules,
+      OneOffRuns oneOff,
+      OneOffForms forms,
+      RunOutputs outputs) {
     return new StarterRunService(
         runs, decisions, switching, locks, viewers, runbooks, choices, shifts, fixes, reruns, again,
-        delayed, failures, schedules);
+        delayed, failures, schedules, oneOff, forms, outputs);
   }
 
   /** Empty where no Slack is configured. */

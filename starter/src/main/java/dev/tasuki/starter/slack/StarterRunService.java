@@ -5,6 +5,8 @@ import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.DelayedStart;
 import dev.tasuki.protocol.api.DelayedStartRequest;
+import dev.tasuki.protocol.api.OneOffPlan;
+import dev.tasuki.protocol.api.OneOffRequest;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.RepeatedStart;
 import dev.tasuki.protocol.api.ReviewRequest;
@@ -16,6 +18,7 @@ import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.protocol.oncall.OnCallView;
 import dev.tasuki.protocol.oncall.ShiftRequest;
+import dev.tasuki.protocol.oneoff.Proposer;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.pause.Pause;
@@ -35,6 +38,10 @@ import dev.tasuki.starter.failure.RunsAgain;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.lock.RunLocks;
 import dev.tasuki.starter.oncall.OnCallShifts;
+import dev.tasuki.starter.oneoff.OneOffForms;
+import dev.tasuki.starter.oneoff.OneOffRuns;
+import dev.tasuki.starter.output.LatestOutput;
+import dev.tasuki.starter.output.RunOutputs;
 import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Runs;
@@ -68,7 +75,10 @@ record StarterRunService(
     RunsAgain again,
     DelayedStarts delayed,
     OpenFailures broken,
-    Schedules schedules)
+    Schedules schedules,
+    OneOffRuns oneOff,
+    OneOffForms forms,
+    RunOutputs outputs)
     implements RunService {
   private static final Set<String> ENDED =
       Arrays.stream(RunState.values())
@@ -149,6 +159,32 @@ record StarterRunService(
   @Override
   public PlanAnswer plan(Person person, StartRequest request) {
     return runs.plan(person, request);
+  }
+
+  @Override
+  public OneOffForms.Choices oneOffChoices(Person person) {
+    return forms.choices(person);
+  }
+
+  @Override
+  public OneOffRequest filledOneOff(Person person, OneOffRequest given) {
+    return forms.filled(person, given);
+  }
+
+  @Override
+  public OneOffPlan planOneOff(Person person, OneOffRequest request) {
+    return oneOff.plan(Proposer.of(person), request);
+  }
+
+  @Override
+  public StartAnswer startOneOff(Person person, OneOffRequest request, String requestId) {
+    return oneOff.start(Proposer.of(person), request, Optional.of(requestId));
+  }
+
+  @Override
+  public LatestOutput output(Person person, String run, String step, Locale language) {
+    RunPage page = page(person, run);
+    return LatestOutput.of(page.view(), outputs.of(page), step, language);
   }
 
   @Override

@@ -268,6 +268,7 @@ final class AskedCardLayoutsTest {
             false,
             false,
             false,
+            false,
             Optional.of(card),
             List.of(),
             new Reading<>(Optional.empty(), Optional.empty()),

@@ -610,7 +610,7 @@ final class McpServerIT {
         EvidenceBundle.read(file).parts().getOrDefault("entries.jsonl", new byte[0]), UTF_8);
   }
 
-  private static JsonNode python(String... arguments) {
+  static JsonNode python(String... arguments) {
     Path python = TestTools.fetchMcpClient(TestingTasuki.tools());
     ProcessBuilder program =
         new ProcessBuilder(

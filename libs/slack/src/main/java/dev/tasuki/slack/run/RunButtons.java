@@ -14,6 +14,9 @@ public final class RunButtons {
   /** Its value is the id of an ended run, whose inputs are to be used again. */
   public static final String AGAIN = "tasuki.again";
 
+  /** Its value is the id of a one-off run, whose target and reason the next one takes. */
+  public static final String NEXT_COMMAND = "tasuki.next-command";
+
   /** These two carry the id of a standing approval. */
   public static final String SHOW_STANDING = "tasuki.standing";
 

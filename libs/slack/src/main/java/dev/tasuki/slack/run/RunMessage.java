@@ -1,6 +1,7 @@
 package dev.tasuki.slack.run;
 
 import dev.tasuki.runs.start.Mode;
+import dev.tasuki.runs.start.OneOff;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.runs.view.ChatNotes;
 import dev.tasuki.runs.view.FindingCard;
@@ -226,6 +227,9 @@ public final class RunMessage {
     List<Block.Button> buttons = new ArrayList<>();
 
     buttons.add(button(view, details, RunButtons.DETAILS));
+    if (OneOff.is(view.runbook())) {
+      buttons.add(button(view, "view.one-off.next", RunButtons.NEXT_COMMAND));
+    }
     view.open().timed().ifPresent(timed -> buttons.addAll(buttons(view, timed)));
     if (!view.state().ended()) {
       buttons.add(

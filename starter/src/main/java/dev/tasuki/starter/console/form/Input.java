@@ -12,7 +12,8 @@ import java.util.function.UnaryOperator;
 /**
  * One field of a form.
  *
- * @param type of the HTML element, or {@code area}, {@code select}, {@code radio} or {@code ticks}
+ * @param type of the HTML element, or {@code area}, {@code code}, {@code select}, {@code radio} or
+ *     {@code ticks}
  */
 public record Input(
     String name,

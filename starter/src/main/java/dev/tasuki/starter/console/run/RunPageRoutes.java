@@ -10,6 +10,7 @@ import dev.tasuki.runs.output.ScriptLog;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.runs.start.OneOff;
 import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.ResultTable;
@@ -30,6 +31,7 @@ import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.failure.Reruns;
 import dev.tasuki.starter.failure.RunsAgain;
 import dev.tasuki.starter.library.RunbookTitles;
+import dev.tasuki.starter.oneoff.OneOffForms;
 import dev.tasuki.starter.output.LogSearch;
 import dev.tasuki.starter.output.RunOutput;
 import dev.tasuki.starter.output.RunOutputs;
@@ -78,6 +80,7 @@ final class RunPageRoutes {
   private final FixClicks fixes;
   private final Reruns reruns;
   private final RunsAgain again;
+  private final OneOffForms oneOff;
   private final Switching switching;
   private final StandingApprovals standing;
 
@@ -94,6 +97,7 @@ final class RunPageRoutes {
       FixClicks fixes,
       Reruns reruns,
       RunsAgain again,
+      OneOffForms oneOff,
       Switching switching,
       StandingApprovals standing,
       RunOutputs outputs) {
@@ -102,6 +106,7 @@ final class RunPageRoutes {
     this.fixes = fixes;
     this.reruns = reruns;
     this.again = again;
+    this.oneOff = oneOff;
     this.switching = switching;
     this.configuration = configuration;
     this.visits = visits;
@@ -200,6 +205,7 @@ final class RunPageRoutes {
             configuration.journal().isPresent(),
             standing.mayStartFrom(visit.person(), run),
             again.isOffered(visit.person(), run),
+            OneOff.is(run.runbook()) && oneOff.isOffered(visit.person()),
             FindingCard.of(run, visit.words().language()),
             charts(run, visit.words().language()),
             Reading.of(visit.words(), () -> outputs.files(page).page(1, RunFileRoutes.BESIDE_RUN)),

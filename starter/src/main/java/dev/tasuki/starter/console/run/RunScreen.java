@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * @param evidence whether there is a journal to make it from
  * @param offersStanding whether the reader may ask for a standing approval with its values
  * @param offersAgain whether the reader may start it again with the same inputs
+ * @param offersNextCommand whether it is a one-off run, and the reader may propose another
  * @param pauses that would keep an approved change from being made
  */
 public record RunScreen(
@@ -45,6 +46,7 @@ public record RunScreen(
     boolean evidence,
     boolean offersStanding,
     boolean offersAgain,
+    boolean offersNextCommand,
     Optional<FindingCard> card,
     List<SeriesChart> charts,
     Reading<RunFiles.Page> files,

@@ -30,8 +30,10 @@ public record RunbookScreen(
    *
    * @param nearest whether these are only partial matches because nothing matched fully
    * @param hidden how many more were found that the reader may not start
+   * @param offersOneOff whether the policy lets the reader propose commands
    */
-  public record Listing(String words, List<Found> found, boolean nearest, int hidden) {}
+  public record Listing(
+      String words, List<Found> found, boolean nearest, int hidden, boolean offersOneOff) {}
 
   /**
    * What a start would do.

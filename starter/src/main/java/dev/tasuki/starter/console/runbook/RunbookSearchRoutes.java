@@ -10,6 +10,7 @@ import dev.tasuki.starter.console.runbook.RunbookScreen.Found;
 import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
+import dev.tasuki.starter.oneoff.OneOffForms;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.starter.text.ParameterText;
@@ -34,8 +35,11 @@ final class RunbookSearchRoutes {
   private final Runbooks runbooks;
   private final RunbookTitles titles;
   private final Runs runs;
+  private final OneOffForms oneOff;
 
-  RunbookSearchRoutes(Visits visits, Runbooks runbooks, RunbookTitles titles, Runs runs) {
+  RunbookSearchRoutes(
+      Visits visits, Runbooks runbooks, RunbookTitles titles, Runs runs, OneOffForms oneOff) {
+    this.oneOff = oneOff;
     this.runs = runs;
     this.visits = visits;
     this.runbooks = runbooks;
@@ -85,7 +89,8 @@ final class RunbookSearchRoutes {
         visit.query().find("all").isPresent()
             ? all
             : all.stream().filter(it -> runs.choices(visit.person(), it.runbook()).any()).toList();
-    return new RunbookScreen.Listing(typed, shown, nearest, all.size() - shown.size());
+    return new RunbookScreen.Listing(
+        typed, shown, nearest, all.size() - shown.size(), oneOff.isOffered(visit.person()));
   }
 
   private Found found(Visit visit, StartableRunbook runbook) {

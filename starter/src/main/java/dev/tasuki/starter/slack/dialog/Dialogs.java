@@ -2,6 +2,7 @@ package dev.tasuki.starter.slack.dialog;
 
 import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.console.RunPageLinks;
 import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.signed.WayOn;
@@ -37,6 +38,7 @@ public final class Dialogs {
           "on-call",
           "oncall",
           "locks",
+          "logs",
           "freezes",
           "breakers",
           "schedules",
@@ -91,6 +93,11 @@ public final class Dialogs {
         "plan");
     word(start::typedAgain, "rerun");
     buttons.put(RunButtons.AGAIN, visit -> start.again(visit, visit.request().value()));
+    OneOffDialog oneOff = new OneOffDialog(service, incident::here);
+    word((visit, _) -> oneOff.typed(visit), "do");
+    buttons.put(RunButtons.NEXT_COMMAND, oneOff::next);
+    forms.put(OneOffDialog.FORM, oneOff::sent);
+    word(new OutputDialog(service, RunPageLinks.of(configuration))::typed, "logs");
     DelayedDialog delayed = new DelayedDialog(service);
     word(delayed::list, "delayed");
     word(delayed::typedCancel, "delayed cancel");
@@ -229,7 +236,9 @@ public final class Dialogs {
     if (TypedCommand.narrow(line[0]).matches("(?i)incidents?")) {
       return incident.typed(visit, line.length > 1 ? line[1] : "");
     }
-    TypedCommand typed = TypedCommand.parse(visit.request().value());
+    // The quotes and options of pasted commands are the shell's.
+    boolean pasted = TypedCommand.narrow(line[0]).equalsIgnoreCase("do");
+    TypedCommand typed = TypedCommand.parse(pasted ? line[0] : visit.request().value());
     BiFunction<PersonRequest, TypedCommand, SlackReply> handler =
         words.getOrDefault(firstTwo, words.get(typed.verb()));
     if (handler == null) {

@@ -36,6 +36,13 @@ final class PlanWords {
             words.lines.add("    • " + SlackText.code(name + "=" + value, 4 * LONGEST)));
     words.request(request);
     words.changes(card);
+    words.lines.addAll(besideSteps(card, language));
+    return words.lines;
+  }
+
+  /** Who approves, what tasuki.yml has changed, and which other runs are open. */
+  static List<String> besideSteps(PlanCard card, Locale language) {
+    PlanWords words = new PlanWords(language);
     words.part(
         card.approvers(),
         one -> shown(one.scope()) + below(one.rules().stream().map(PlanWords::shown)));

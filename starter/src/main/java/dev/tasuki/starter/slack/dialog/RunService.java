@@ -5,6 +5,8 @@ import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.DelayedStart;
 import dev.tasuki.protocol.api.DelayedStartRequest;
+import dev.tasuki.protocol.api.OneOffPlan;
+import dev.tasuki.protocol.api.OneOffRequest;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.RepeatedStart;
 import dev.tasuki.protocol.api.ReviewRequest;
@@ -27,6 +29,8 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.failure.OpenFailures;
 import dev.tasuki.starter.lock.RunLocks;
+import dev.tasuki.starter.oneoff.OneOffForms;
+import dev.tasuki.starter.output.LatestOutput;
 import dev.tasuki.starter.run.StartChoices;
 import java.util.List;
 import java.util.Locale;
@@ -75,6 +79,21 @@ public interface RunService {
 
   /** What a start would do; nothing is started. */
   PlanAnswer plan(Person person, StartRequest request);
+
+  /** As {@link OneOffForms#choices}. */
+  OneOffForms.Choices oneOffChoices(Person person);
+
+  /** As {@link OneOffForms#filled}. */
+  OneOffRequest filledOneOff(Person person, OneOffRequest given);
+
+  /** The steps that pasted commands become; nothing is started. */
+  OneOffPlan planOneOff(Person person, OneOffRequest request);
+
+  /** As {@link #start}, for a confirmed plan of a one-off run. */
+  StartAnswer startOneOff(Person person, OneOffRequest request, String requestId);
+
+  /** As {@link LatestOutput#of}, of a run that is found as by {@link #page}. */
+  LatestOutput output(Person person, String run, String step, Locale language);
 
   /** Answers an approval request; a refusal changes nothing. */
   Answer decide(Person person, String run, DecisionRequest request);

@@ -69,6 +69,11 @@ public sealed interface SlackReply {
       return new Modal(view.putPOJO("blocks", blocks));
     }
 
+    /** A line for the top of a window, which the next such line replaces. */
+    static Block banner(String markup) {
+      return Block.Named.section(BANNER, markup);
+    }
+
     /** The open window with a line on top. Slack keeps what was typed into its fields. */
     public static Modal withBanner(SlackRequest request, String markup) {
       ObjectNode view = Json.mapper().createObjectNode();

@@ -1,6 +1,7 @@
 package dev.tasuki.starter.slack.dialog;
 
 import dev.tasuki.starter.text.ParameterText;
+import dev.tasuki.starter.text.PastedText;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -63,9 +64,8 @@ record TypedCommand(
     return new TypedCommand(verb, words, named, split.command(), split.confirmation());
   }
 
-  /** Slack escapes these three in what users type. */
   static String unescaped(String text) {
-    return text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
+    return PastedText.unescaped(text);
   }
 
   static String narrow(String text) {

@@ -30,6 +30,7 @@ public final class SlackHelp {
               usage("mine", "mine"),
               usage("status", "status [RUN]", "runs [RUN]"),
               usage("show", "show RUN"),
+              usage("logs", "logs RUN [STEP]"),
               usage("alerts", "alerts"),
               usage("help", "help [COMMAND]")),
           section(
@@ -39,6 +40,9 @@ public final class SlackHelp {
               usage(
                   "start",
                   "start RUNBOOK [NAME=VALUE...] [--target TARGET] [--mode MODE] [--reason TEXT] [--incident ID] [--drill] [--at TIME]"),
+              usage(
+                  "do",
+                  "do [--target TARGET] [--reason TEXT] [--runner RUNNER] [--host HOST] [--incident ID] [COMMANDS]"),
               usage("rerun", "rerun RUN"),
               usage("delayed", "delayed"),
               usage("delayed-cancel", "delayed cancel ID")),

@@ -175,6 +175,11 @@ public final class Visitor {
                         "\r\n--BOUNDARY--\r\n".getBytes(UTF_8)))));
   }
 
+  /** Sends a form of a page with these names and values filled in. */
+  public Seen send(Seen page, String order, String... typed) {
+    return post(page.form(order).with(typed));
+  }
+
   /** Confirms a plan, and returns the id of the run. */
   public String start(Seen plan, String target) {
     String path = submit(plan.form("start").with("confirm", target)).response().uri().getPath();

@@ -65,7 +65,7 @@ public record ChangeLine(
   }
 
   /** Japanese previews are in the future tense, so they are introduced as such. */
-  private static Stream<Text> preview(RunChange change) {
+  static Stream<Text> preview(RunChange change) {
     return Stream.concat(
         change.effectTexts().stream().limit(1).map(it -> Text.of("view.change.preview", it)),
         change.effectTexts().stream().skip(1));
