@@ -8,6 +8,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.runbook.library.RunbookFolders;
 import dev.tasuki.runbook.parse.shortform.ScriptDefaults;
 import dev.tasuki.runbook.schema.LanguageSchema;
 import dev.tasuki.values.error.RunbookError;
@@ -60,7 +61,9 @@ final class LanguageSchemaTest {
 
   private static Stream<Path> files(Path folder) {
     try (Stream<Path> found = Files.walk(folder)) {
-      return found.filter(file -> file.toString().endsWith(".yaml")).sorted().toList().stream();
+      return RunbookFolders.notCarried(
+          found.filter(file -> file.toString().endsWith(".yaml")).sorted().toList())
+          .stream();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

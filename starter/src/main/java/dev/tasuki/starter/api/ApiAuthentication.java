@@ -31,7 +31,7 @@ public final class ApiAuthentication {
   /** The only routes that API clients may call. New routes are denied by default. */
   private static final Pattern OF_CLIENTS =
       Pattern.compile(
-          "POST /api/v1/(runs(/[^/]+/rerun)?|plans|files|delayed-starts(/[^/]+/cancel)?)"
+          "POST /api/v1/(runs(/[^/]+/rerun)?|plans|one-off-(plans|runs)|files|delayed-starts(/[^/]+/cancel)?)"
               + "|GET /api/v1/runs(/[^/]+(/(output|files)(/[^/]+)?|/log|/tables/[^/]+|/rerun)?)?"
               + "|GET (/api/v1/(runbooks|delayed-starts)|/openapi\\.yml)");
 

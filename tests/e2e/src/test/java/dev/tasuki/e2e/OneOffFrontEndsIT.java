@@ -17,6 +17,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.Gestures;
@@ -45,6 +46,8 @@ final class OneOffFrontEndsIT {
   private static final String PASSWORD = "Vq7xk2Lm9Tz4Rb8Wc3Hn";
   private static final String WITH_SECRET = "mysql --password=" + PASSWORD + " -e 'select 1'";
 
+  private static final DemoPerson PORTAL = new DemoPerson("api:portal", "", "token-of-portal");
+
   @TempDir private static Path folder;
   @AutoClose private static SshHosts hosts;
   @AutoClose private static Sandbox sandbox;
@@ -62,7 +65,7 @@ final class OneOffFrontEndsIT {
 
         policy:
           one-off:
-            - who: [hanako, "api:holmes", "api:flood"]
+            - who: [hanako, "api:holmes", "api:flood", "api:portal"]
               targets: [prod-a]
               actions: ["kubernetes.*"]
               runners: { web: {} }
@@ -82,7 +85,8 @@ final class OneOffFrontEndsIT {
         """
                 .formatted(host.address(), hosts.knownHosts(), hosts.key("deploy"))
             + agent("holmes", "{}")
-            + agent("flood", "{ per-hour: 1, acts-for: [hanako, jiro] }");
+            + agent("flood", "{ per-hour: 1, acts-for: [hanako, jiro] }")
+            + agent("portal", "null").replace("      agent: null\n", "");
     sandbox.configure(yaml -> yaml.replace("\npolicy:\n", policy) + more);
     sandbox.startApplications();
     seen = new SeenInSlack(sandbox);
@@ -139,6 +143,26 @@ final class OneOffFrontEndsIT {
         .filter(it -> it.metadata().toString().contains(run))
         .filter(it -> it.metadata().toString().contains(":output:"))
         .toList();
+  }
+
+  @Test
+  void aProgramStartsThePlanThatItHasConfirmed() {
+    Recovery recovery = Recovery.ofSomeNode(sandbox);
+    Map<String, String> body =
+        new TreeMap<>(
+            Map.of("reason", "A test", "commands", "kubectl get node " + recovery.node()));
+    body.put("digest", postAsPortal("one-off-plans", body, 200).path("digest").asText());
+
+    String run = postAsPortal("one-off-runs", body, 202).path("id").asText();
+
+    assertThat(recovery.awaitApprovalRequest(run).start().requester().name())
+        .isEqualTo("api:portal");
+  }
+
+  private static JsonNode postAsPortal(String route, Map<String, String> body, int status) {
+    StarterApi.Answer answer = sandbox.api().post("/api/v1/" + route, PORTAL, Json.write(body));
+    assertThat(answer.status()).as(answer.body()).isEqualTo(status);
+    return Json.read(answer.body(), JsonNode.class);
   }
 
   @Test

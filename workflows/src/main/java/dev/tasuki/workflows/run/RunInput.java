@@ -107,7 +107,7 @@ public record RunInput(
       return carried.get().unpacked();
     }
     RunMemory memory = altered.map(RunMemory::withAlteredParameters).orElseGet(RunMemory::new);
-    doubt.ifPresent(memory.doubts::inherit);
+    doubt.ifPresent(memory::inheritDoubt);
     return memory;
   }
 }

@@ -125,9 +125,8 @@ final class AlteredValuesTest {
     return world(
             Alterations.NONE,
             "{ id: plan, action: script.preview, with: { runner: a, script: plan } }",
-            gate(
-                "{ id: put, action: script.run, with: { runner: a, script: put, %s }, undo: { none: It is a test. } }"
-                    .formatted(inputs)))
+            "{ id: put, gate: Go on, action: script.run, with: { runner: a, script: put, %s }, undo: { none: It is a test. } }"
+                .formatted(inputs))
         .reports("script.preview", new ExecutionReport.Succeeded(answer))
         .go();
   }

@@ -1,5 +1,6 @@
 package dev.tasuki.activities.kubernetes.object;
 
+import dev.tasuki.activities.handler.ActionHandler.Outcome;
 import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
@@ -43,20 +44,11 @@ public record DeleteObjectHandler(KubernetesClients clients, InstantSource clock
   }
 
   @Override
-  public Outcome<Output> act(Input input, Attempt attempt) {
-    if (input.uid().isEmpty() && attempt.call().approvedFacts().isEmpty()) {
-      throw new RunbookException(
-          RunbookError.INPUT_INVALID, Text.of("delete.needs-uid", place(input).shown()));
-    }
-    return ObjectHandler.super.act(input, attempt);
-  }
-
-  @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     OneObject object = new OneObject(clients, attempt, place(input));
     Optional<GenericKubernetesResource> found = object.findToChange(contract().name());
     if (!input.uid().isEmpty()) {
-      return prepare(input, attempt, object, found);
+      return prepare(input, attempt, object, found, true);
     }
     Input meant =
         input.withUid(
@@ -68,11 +60,17 @@ public record DeleteObjectHandler(KubernetesClients clients, InstantSource clock
                 .orElse(""));
     // After a lost attempt, a successor with the same name only shows that the deletion is over.
     boolean repeated = attempt.call().attempt() > 1 || attempt.call().hint().isPresent();
-    return prepare(meant, attempt, object, repeated ? approved(found, meant) : found);
+    boolean chosen = attempt.call().approvedFacts().isPresent();
+    return prepare(meant, attempt, object, repeated ? approved(found, meant) : found, chosen);
   }
 
+  /** The deletion is only previewed unless an author or an approver has {@code chosen} the UID. */
   private Prepared<Output> prepare(
-      Input input, Attempt attempt, OneObject object, Optional<GenericKubernetesResource> found) {
+      Input input,
+      Attempt attempt,
+      OneObject object,
+      Optional<GenericKubernetesResource> found,
+      boolean chosen) {
     Map<String, Object> facts = approvalFacts(input, found);
     String what = place(input).shown();
     Asked before = new Asked(attempt.call().hint().map(hint -> Tree.text(hint, ASKED)).orElse(""));
@@ -109,6 +107,10 @@ public record DeleteObjectHandler(KubernetesClients clients, InstantSource clock
             facts,
             effects(there, lines),
             () -> {
+              if (!chosen) {
+                throw new RunbookException(
+                    RunbookError.INPUT_INVALID, Text.of("delete.needs-uid", what));
+              }
               String version = there.getMetadata().getResourceVersion();
               attempt.progress(Map.of(ASKED, version), Text.of("delete.deleting", what));
               boolean sent = object.delete(there, propagation(input), grace(input));

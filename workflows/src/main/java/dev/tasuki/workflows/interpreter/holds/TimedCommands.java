@@ -10,7 +10,7 @@ import dev.tasuki.values.type.DurationText;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.undo.TimedChanges;
 import java.time.Duration;
-import java.util.Set;
+import java.util.List;
 
 /** Extends a timed change, or ends it before its time. */
 record TimedCommands(Run run, TimedChanges timed) {
@@ -25,7 +25,7 @@ record TimedCommands(Run run, TimedChanges timed) {
       throw new RunbookException(
           RunbookError.NOT_HELD, Text.of("timed.extended-meanwhile", change.until()));
     }
-    Set<String> taken = command.wayOn() == WayOn.EXTEND ? Set.of(TimedChange.BY) : Set.of();
+    List<String> taken = command.wayOn() == WayOn.EXTEND ? List.of(TimedChange.BY) : List.of();
     if (!taken.containsAll(command.fields().keySet())) {
       throw new RunbookException(
           RunbookError.PARAMETER_INVALID,

@@ -158,6 +158,11 @@ public final class RunMemory {
     hasApproximable = true;
   }
 
+  /** A child run begins with its parent's doubt about the cause. */
+  public void inheritDoubt(Text ofParent) {
+    doubts.inherit(ofParent);
+  }
+
   public Optional<TimedMemory> timed() {
     return timed;
   }
