@@ -1,6 +1,5 @@
 package dev.tasuki.activities.kubernetes.object;
 
-import dev.tasuki.activities.handler.ActionHandler.Outcome;
 import dev.tasuki.activities.handler.Attempt;
 import dev.tasuki.activities.handler.Prepared;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
