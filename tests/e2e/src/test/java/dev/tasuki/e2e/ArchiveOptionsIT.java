@@ -81,8 +81,12 @@ final class ArchiveOptionsIT {
             .replace("environment: production", "environment: test")
             .replace(
                 "\npolicy:\n",
-                "\npolicy:\n  break-glass: { group: '@sre-oncall', review: '@sre-oncall' }\n"
-                    + "  one-off: [{ who: [taro], targets: [prod-a], actions: [kubernetes.uncordon], approvers: ['@sre-oncall'] }]\n")
+                """
+
+                policy:
+                  break-glass: { group: '@sre-oncall', review: '@sre-oncall' }
+                  one-off: [{ who: [taro], targets: [prod-a], actions: [kubernetes.uncordon], approvers: ['@sre-oncall'] }]
+                """)
             .replace(
                 "\npeople:\n",
                 "\npeople:\n  on-call: { incident: { leader: jiro, may-take: [taro], rotation: { members: [hanako], from: 2026-01-05 } } }\n")
