@@ -55,6 +55,8 @@ import dev.tasuki.runs.file.FileStore;
 import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.payload.PayloadMemory;
 import dev.tasuki.runs.payload.PayloadStore;
+import dev.tasuki.runs.signature.HistoryKey;
+import dev.tasuki.runs.signature.HistoryKeys;
 import dev.tasuki.runs.start.OneOff;
 import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.start.Target;
@@ -80,6 +82,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -111,13 +114,25 @@ final class SimulatedWorker {
           SITES.getFirst().runners(),
           SimulatedActions.CATALOGUE);
 
+  private static final HistoryKey KEY =
+      new HistoryKey("key", HistoryKey.newText(), Optional.empty());
+  private static final Optional<HistoryKeys> KEYS =
+      Optional.of(new HistoryKeys(KEY, List.of(KEY), Optional.empty()));
+
   /** It gets only the empty texts of previews, so all stories can share it. */
+  private static final PayloadFolder STORE =
+      new PayloadFolder(Path.of("target/previews-" + UUID.randomUUID()).toAbsolutePath());
+
   private static final ScriptFiles FILES =
       new ScriptFiles(
-          new FileStore(
-              Optional.of(new PayloadFolder(Path.of("target/previews").toAbsolutePath())),
-              Optional::empty),
+          new FileStore(Optional.of(STORE), () -> KEYS), Journal.NONE, InstantSource.system());
+
+  /** A preview may return a secret file, so it does not start without a key. */
+  private static final ScriptRecorder RECORDER =
+      new ScriptRecorder(
+          Optional.empty(),
           Journal.NONE,
+          new HandedSecrets(Optional.of(STORE), KEYS),
           InstantSource.system());
 
   private static final ScriptSecrets NO_SECRETS =
@@ -363,7 +378,7 @@ final class SimulatedWorker {
                 new RunnerAccess(SITES.get(site - 1)),
                 places,
                 NO_SECRETS,
-                ScriptRecorder.NONE,
+                RECORDER,
                 FILES,
                 ScriptFolders.besideRunbooks(FileStore.NONE))
             .handlers(0));
