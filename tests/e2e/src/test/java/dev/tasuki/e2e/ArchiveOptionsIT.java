@@ -85,7 +85,7 @@ final class ArchiveOptionsIT {
 
                 policy:
                   break-glass: { group: '@sre-oncall', review: '@sre-oncall' }
-                  one-off: [{ who: [taro], targets: [prod-a], actions: [kubernetes.uncordon], approvers: ['@sre-oncall'] }]
+                  one-off: [{ who: [taro], targets: [prod-a], actions: ['kubernetes.*'], approvers: ['@sre-oncall'] }]
                 """)
             .replace(
                 "\npeople:\n",
