@@ -1,7 +1,5 @@
 package dev.tasuki.cli.admin;
 
-import dev.tasuki.catalogue.ContractFacts;
-import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
@@ -13,7 +11,6 @@ import dev.tasuki.configuration.targets.Account;
 import dev.tasuki.protocol.oneoff.OneOffBounds;
 import dev.tasuki.protocol.oneoff.PossibleCalls;
 import dev.tasuki.runbook.check.CheckedRunbook;
-import dev.tasuki.runbook.iam.FurtherRights;
 import dev.tasuki.runbook.iam.LeastRights;
 import dev.tasuki.runbook.iam.RoleTemplates;
 import dev.tasuki.runbook.iam.WrittenCall;
@@ -36,7 +33,6 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -215,22 +211,10 @@ public final class PermissionsCommand extends LibraryCommand {
     return wanted.stream().map(CheckedRunbook::pin).toList();
   }
 
-  private static List<ContractFacts> calls(Collection<CheckedRunbook> wanted) {
-    return wanted.stream().flatMap(runbook -> runbook.calls().stream()).toList();
-  }
-
-  /** The calls of these runbooks, or those that one-off runs may make. */
-  private List<ContractFacts> covered(Collection<CheckedRunbook> wanted) {
+  private NeededRights needed(Collection<CheckedRunbook> wanted) {
     return oneOff
-        .map(possible -> possible.calls().stream().map(WrittenCall::facts).toList())
-        .orElseGet(() -> calls(wanted));
-  }
-
-  private RunnerPermissions runnerRights(
-      TasukiConfiguration file, Collection<CheckedRunbook> wanted) {
-    return oneOff
-        .map(possible -> new RunnerPermissions(file, possible.runners()))
-        .orElseGet(() -> RunnerPermissions.of(file, pinned(wanted)));
+        .map(possible -> NeededRights.of(possible, configuration()))
+        .orElseGet(() -> NeededRights.of(wanted, configuration()));
   }
 
   private List<LeastRights> rights(boolean onlyOne) {
@@ -294,29 +278,8 @@ public final class PermissionsCommand extends LibraryCommand {
     return output == Output.json ? Json.write(lines.byRunner()) + "\n" : lines.yaml();
   }
 
-  /** The lines of the format {@code list}, in English. */
-  public static SortedSet<String> needs(
-      Collection<CheckedRunbook> wanted, Optional<TasukiConfiguration> configuration) {
-    return lines(
-        calls(wanted), configuration.map(file -> RunnerPermissions.of(file, pinned(wanted))));
-  }
-
-  private static SortedSet<String> lines(
-      List<ContractFacts> calls, Optional<RunnerPermissions> runners) {
-    SortedSet<String> needs =
-        new TreeSet<>(
-            calls.stream()
-                .flatMap(call -> call.permissions().stream())
-                .flatMap(PermissionsCommand::withFurther)
-                .map(PermissionsCommand::written)
-                .toList());
-    runners.ifPresent(their -> needs.addAll(their.lines()));
-    return needs;
-  }
-
   private String list(Collection<CheckedRunbook> wanted) {
-    SortedSet<String> needs =
-        lines(covered(wanted), configuration().map(file -> runnerRights(file, wanted)));
+    SortedSet<String> needs = needed(wanted).lines();
     if (output == Output.json) {
       return Json.write(needs) + "\n";
     }
@@ -333,28 +296,20 @@ public final class PermissionsCommand extends LibraryCommand {
     return needs.isEmpty() ? text("cli.permissions.none") + "\n" : String.join("\n", said) + "\n";
   }
 
-  private static Stream<Permission> withFurther(Permission permission) {
-    List<String> further =
-        permission instanceof Permission.Iam iam
-            ? FurtherRights.of(iam.action(), List.of())
-            : List.of();
-    return Stream.concat(Stream.of(permission), further.stream().map(Permission.Iam::new));
-  }
-
-  private List<Map<String, Object>> runnerRoles(
-      TasukiConfiguration file, Collection<CheckedRunbook> wanted) {
-    return runnerRights(file, wanted)
+  private List<Map<String, Object>> runnerRoles(RunnerPermissions runners) {
+    String clusters = String.join(", ", runners.configuration().clusters().keySet());
+    return runners
         .manifests(prefix(), cluster)
-        .orElseThrow(() ->
-            wrongUsage("cli.permissions.cluster", String.join(", ", file.clusters().keySet())));
+        .orElseThrow(() -> wrongUsage("cli.permissions.cluster", clusters));
   }
 
   private String rbac(Collection<CheckedRunbook> wanted) {
-    ClusterRoles roles = ClusterRoles.of(covered(wanted));
+    NeededRights needed = needed(wanted);
+    ClusterRoles roles = needed.clusterRoles();
     List<Map<String, Object>> manifests = new ArrayList<>();
     manifests.add(ClusterRoles.manifest(prefix() + "-read", roles.read()));
     manifests.add(ClusterRoles.manifest(prefix() + "-change", roles.change()));
-    configuration().ifPresent(file -> manifests.addAll(runnerRoles(file, wanted)));
+    needed.runners().map(this::runnerRoles).ifPresent(manifests::addAll);
     if (!roles.ofManagement().read().isEmpty()) {
       managementClusters()
           .forEach(
@@ -373,7 +328,7 @@ public final class PermissionsCommand extends LibraryCommand {
   }
 
   private String argoCd(Collection<CheckedRunbook> wanted) {
-    ClusterRoles roles = ClusterRoles.of(covered(wanted)).ofManagement();
+    ClusterRoles roles = needed(wanted).clusterRoles().ofManagement();
     return documents(
         List.of(
             ClusterRoles.manifest(prefix() + "-argocd-read", roles.read()),
@@ -405,20 +360,5 @@ public final class PermissionsCommand extends LibraryCommand {
     StringBuilder documents = new StringBuilder();
     manifests.forEach(manifest -> documents.append(YamlWriter.write(manifest)));
     return documents.toString();
-  }
-
-  /** Formats a permission for display. */
-  public static String written(Permission permission) {
-    return switch (permission) {
-      case Permission.Rbac rbac ->
-          "kubernetes: %s %s%s"
-              .formatted(
-                  String.join(",", rbac.verbs()),
-                  rbac.resource(),
-                  rbac.group().isEmpty() ? "" : "." + rbac.group());
-      case Permission.Iam iam -> "aws: " + iam.action();
-      case Permission.SlackScope slack -> "slack: " + slack.scope();
-      case Permission.Integration integration -> integration.what();
-    };
   }
 }

@@ -28,7 +28,7 @@ record RunnerPermissions(TasukiConfiguration configuration, List<Runner> runners
   List<String> lines() {
     List<String> lines = new ArrayList<>();
     RunnerRights.actions(runners, configuration)
-        .forEach(action -> lines.add(PermissionsCommand.written(new Permission.Iam(action))));
+        .forEach(action -> lines.add(NeededRights.written(new Permission.Iam(action))));
     for (String cluster : configuration.clusters().keySet()) {
       for (RunnerRoles roles : RunnerRoles.of(runners, cluster)) {
         Stream.of(
@@ -37,8 +37,7 @@ record RunnerPermissions(TasukiConfiguration configuration, List<Runner> runners
                 roles.secrets().stream()
                     .map(name -> new Permission.Rbac("", "secrets/" + name, List.of("get"))))
             .flatMap(rules -> rules)
-            .forEach(
-                rule -> lines.add(PermissionsCommand.written(rule) + " -n " + roles.namespace()));
+            .forEach(rule -> lines.add(NeededRights.written(rule) + " -n " + roles.namespace()));
       }
     }
     return lines;

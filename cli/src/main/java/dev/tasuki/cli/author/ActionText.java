@@ -13,7 +13,7 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.TextTable;
-import dev.tasuki.cli.admin.PermissionsCommand;
+import dev.tasuki.cli.admin.NeededRights;
 import dev.tasuki.runbook.input.UnknownActions;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.json.Json;
@@ -124,7 +124,7 @@ final class ActionText {
         contract.inverse() instanceof Inverse.ByAction by
             ? Optional.of(by.action())
             : Optional.empty(),
-        contract.permissions().stream().map(PermissionsCommand::written).toList(),
+        contract.permissions().stream().map(NeededRights::written).toList(),
         inputs("", schema.inputs()),
         outputs("", schema.outputs()));
   }

@@ -2,7 +2,7 @@ package dev.tasuki.cli.author;
 
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.cli.IndentedText;
-import dev.tasuki.cli.admin.PermissionsCommand;
+import dev.tasuki.cli.admin.NeededRights;
 import dev.tasuki.cli.customise.SettingsText;
 import dev.tasuki.protocol.plan.ChangeList;
 import dev.tasuki.protocol.plan.PlannedChanges;
@@ -155,7 +155,7 @@ final class RunbookText {
     for (ContractFacts call : runbook.calls()) {
       call.permissions()
           .forEach(permission ->
-              needs.add(Text.ofContract(PermissionsCommand.written(permission)).in(language)));
+              needs.add(Text.ofContract(NeededRights.written(permission)).in(language)));
     }
     if (!needs.isEmpty()) {
       text.line(0, "");

@@ -8,7 +8,7 @@ import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
-import dev.tasuki.cli.admin.PermissionsCommand;
+import dev.tasuki.cli.admin.NeededRights;
 import dev.tasuki.cli.author.LibraryCommand;
 import dev.tasuki.cli.settings.EditedYaml;
 import dev.tasuki.cli.settings.SettingsFile;
@@ -173,8 +173,7 @@ public final class AllowCommand extends LibraryCommand {
     terminal().print("\n  " + name + "\n");
     for (Permission.Rbac rule : rules) {
       terminal()
-          .print(
-              "    " + PermissionsCommand.written(rule).replaceFirst("^kubernetes: ", "") + "\n");
+          .print("    " + NeededRights.written(rule).replaceFirst("^kubernetes: ", "") + "\n");
     }
   }
 

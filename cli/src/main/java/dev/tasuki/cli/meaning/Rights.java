@@ -1,6 +1,6 @@
 package dev.tasuki.cli.meaning;
 
-import dev.tasuki.cli.admin.PermissionsCommand;
+import dev.tasuki.cli.admin.NeededRights;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.Step;
@@ -29,7 +29,7 @@ final class Rights {
   static SortedSet<String> of(
       CheckedRunbook runbook, Optional<TasukiConfiguration> configuration, Locale language) {
     SortedSet<String> rights = new TreeSet<>();
-    for (String need : PermissionsCommand.needs(List.of(runbook), configuration)) {
+    for (String need : NeededRights.of(List.of(runbook), configuration).lines()) {
       rights.addAll(byVerb(Text.ofContract(need).in(language)));
     }
     PinnedRunbook pinned = runbook.pin();

@@ -184,7 +184,7 @@ final class ApprovalRequests {
       return;
     }
     gate.contents.rate(risk);
-    gate.addDifferences(Approvals.otherPreviews(before, gate.contents));
+    gate.addDifferences(Differences.ofPreviews(before, gate.contents));
     for (GateMemory.Part part : gate.contents.parts()) {
       Node covered = run.tree.node(part.path());
       if (canPreview(part) && !part.looked()) {
@@ -414,7 +414,7 @@ final class ApprovalRequests {
 
   private void open(Node node, Optional<StandingProof> standing) {
     GateMemory gate = run.gate(node);
-    Optional<ApprovalWindow> window = approvals.window(node);
+    Optional<ApprovalWindow> window = new ApprovalValidity(run).window(node);
     List<Text> sentences =
         Stream.concat(
                 Stream.of(Text.of("approval.request-fact", gate.contents.ask())),
@@ -422,7 +422,7 @@ final class ApprovalRequests {
             .toList();
     gate.contents.complete(approvals.asides(node, gate.contents.parts()));
     tests.skipBeforeContainment(gate, reviews);
-    gate.open(approvals.cover(node), sentences, Approvals.lines(gate.contents), window, run.now);
+    gate.open(approvals.cover(node), sentences, Differences.lines(gate.contents), window, run.now);
     if (reviews.contains(gate, gate.contents.parts())) {
       pass(gate, Optional.empty());
       reviews.contained(node);

@@ -1,52 +1,35 @@
 package dev.tasuki.workflows.interpreter.gates;
 
-import com.google.common.collect.Comparators;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.catalogue.script.PreviewFacts;
 import dev.tasuki.catalogue.script.ScriptRules;
 import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.protocol.activity.SharedCall;
 import dev.tasuki.protocol.approval.ApprovalRequest;
 import dev.tasuki.protocol.approval.FactChange;
-import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateRequest;
 import dev.tasuki.protocol.approval.GateStep;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.script.WrittenScript;
-import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.signed.Occasion;
-import dev.tasuki.runs.view.asked.ShownScript;
-import dev.tasuki.runs.view.parts.ApprovalWindow;
 import dev.tasuki.runs.view.parts.CoveredStep;
-import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
-import dev.tasuki.workflows.interpreter.context.LoopItems;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.state.GateMemory;
 import dev.tasuki.workflows.interpreter.state.RequestContents;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepPhase;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Computes what an approval covers, and whether that still matches what would run. */
 final class Approvals {
-  /** Workers refuse an approval after a day, so the run asks again before then. */
-  private static final Duration LONGEST = Duration.ofHours(23);
-
-  private static final int SHOWN = 200;
-
   private final Run run;
   private final StepsAhead ahead;
   private final CoveredCleanup asides;
@@ -113,22 +96,6 @@ final class Approvals {
     }
     return run.scope.render(node, new TreeMap<>(Map.of("value", template))).values().stream()
         .findFirst();
-  }
-
-  /** If only some of a script's variables were known, those that approvers saw must not change. */
-  private static List<Text> changedVariables(GateMemory.Part part, Map<String, Object> input) {
-    SortedMap<String, Object> then = new TreeMap<>();
-    SortedMap<String, Object> now = new TreeMap<>();
-    for (String name : part.deferred().keySet()) {
-      if (part.shown().input().get(name) instanceof Map<?, ?> shown
-          && input.get(name) instanceof Map<?, ?> given) {
-        shown.forEach((variable, value) -> then.put(variable.toString(), value));
-        given.forEach((variable, value) -> now.put(variable.toString(), value));
-      }
-    }
-    then.values().removeIf(value -> ShownScript.templateOf(value).isPresent());
-    now.keySet().retainAll(then.keySet());
-    return compare(part.path(), then, now);
   }
 
   CoveredStep planned(
@@ -205,61 +172,6 @@ final class Approvals {
     return asides.settled(aside, template);
   }
 
-  /** One line for each value, by which two revisions are compared. */
-  static List<String> lines(RequestContents request) {
-    List<String> lines = new ArrayList<>();
-    for (GateMemory.Part it : request.parts()) {
-      lines.addAll(lines(it.path(), List.of(it.input(), it.deferred(), it.facts())));
-    }
-    for (GateMemory.Aside it : request.cleanups()) {
-      lines.addAll(lines(it.path(), List.of(it.input(), it.deferred())));
-    }
-    for (BoundPart it : BoundPart.folded(request.bound())) {
-      lines.add(it.inWords().english() + " = " + Run.cut(it.valueInWords().english(), SHOWN));
-    }
-    return lines;
-  }
-
-  private static List<String> lines(String path, List<SortedMap<String, ?>> values) {
-    return values.stream()
-        .flatMap(named -> named.entrySet().stream())
-        .map(one ->
-            path
-                + " "
-                + one.getKey()
-                + " = "
-                + Run.cut(Json.write(beginning(one.getValue())), SHOWN))
-        .toList();
-  }
-
-  private static Object beginning(Object value) {
-    Optional<PreviewFacts> preview = PreviewFacts.of(value);
-    if (preview.isPresent()) {
-      return preview.get().inWords().cut(SHOWN / 2).english() + " " + Json.digest(value);
-    }
-    return value instanceof String text && text.length() > 2 * SHOWN
-        ? text.substring(0, 2 * SHOWN)
-        : value;
-  }
-
-  /** How the previews of scripts in a request differ from those in the request before it. */
-  static List<Text> otherPreviews(List<GateMemory.Part> before, RequestContents request) {
-    List<Text> differences = new ArrayList<>();
-    for (GateMemory.Part earlier : before) {
-      Optional<PreviewFacts> was = preview(earlier);
-      Optional<PreviewFacts> is =
-          was.flatMap(_ -> request.part(earlier.path())).flatMap(Approvals::preview);
-      if (is.isPresent() && !is.equals(was)) {
-        differences.add(is.get().differenceFrom(was.orElseThrow(), earlier.path()));
-      }
-    }
-    return differences;
-  }
-
-  private static Optional<PreviewFacts> preview(GateMemory.Part part) {
-    return PreviewFacts.of(part.shown().action(), part.input());
-  }
-
   /** Lists how the step now differs from what was approved; empty if the approval covers it. */
   List<Text> differences(
       Node gateNode, Node node, SortedMap<String, Object> input, Optional<Look> look) {
@@ -274,8 +186,9 @@ final class Approvals {
     if (run.memory.follows(RuleChange.REPLACED_EXPRESSION_IS_APPROVED_AGAIN)) {
       checked.putAll(run.step(node).inputs.replaced());
     }
-    List<Text> differences = new ArrayList<>(compare(node.path, part.input(), checked));
-    differences.addAll(changedVariables(part, input));
+    List<Text> differences =
+        new ArrayList<>(Differences.ofValues(node.path, part.input(), checked));
+    differences.addAll(Differences.ofVariables(part, input));
     if (look.isPresent()) {
       SortedMap<String, Object> found = approvalFacts(node, look.get());
       if (!part.looked()) {
@@ -295,69 +208,6 @@ final class Approvals {
         .part(node.path)
         .filter(GateMemory.Part::looked)
         .map(GateMemory.Part::facts);
-  }
-
-  /** Returns a message if the approval is too old for a first attempt. */
-  Optional<Text> tooOld(Node node) {
-    Instant until = run.gate(node).lapses(() -> validFor(node));
-    return run.now.isAfter(until)
-        ? Optional.of(Text.of("approval.lapsed", until))
-        : Optional.empty();
-  }
-
-  /** The policy's time, or the timeout of the gate's group if that is longer. */
-  private Duration validFor(Node node) {
-    Duration valid = run.gate(node).policy().orElseThrow().validFor();
-    if (node.step instanceof Step.Composite group && group.timeout().isPresent()) {
-      valid = Comparators.max(valid, run.templates.duration(node, group.timeout().get()));
-    }
-    return run.memory.follows(RuleChange.ROLLOUT_KEEPS_ITS_APPROVAL)
-        ? Comparators.min(valid, longest(node))
-        : valid;
-  }
-
-  private Duration longest(Node node) {
-    GatePolicy policy = run.gate(node).policy().orElseThrow();
-    return Comparators.min(
-        LONGEST, Comparators.max(policy.validFor(), policy.rolloutLimit().orElse(LONGEST)));
-  }
-
-  /** Present if the request covers a long loop or waves, and the policy allows those more time. */
-  Optional<ApprovalWindow> window(Node node) {
-    boolean rollout =
-        run.memory.follows(RuleChange.ROLLOUT_KEEPS_ITS_APPROVAL)
-            && run.gate(node).contents.parts().stream()
-                .flatMap(part -> run.tree.node(part.path()).items().stream())
-                .map(item -> item.around().orElseThrow())
-                .anyMatch(loop ->
-                    loop.inside(node)
-                        && (LoopItems.areMany(loop) || !((Step.Loop) loop.step).waves().isEmpty()));
-    try {
-      return Optional.of(node)
-          .filter(_ -> rollout)
-          .map(it -> new ApprovalWindow(longest(it), validFor(it)))
-          .filter(it -> it.longest().compareTo(it.standstill()) > 0);
-    } catch (RunbookException e) {
-      // The group reports the error in its timeout when it begins.
-      return Optional.empty();
-    }
-  }
-
-  private static List<Text> compare(
-      String path, SortedMap<String, Object> then, SortedMap<String, Object> now) {
-    SequencedSet<String> names = new LinkedHashSet<>(then.keySet());
-    names.addAll(now.keySet());
-    List<Text> differences = new ArrayList<>();
-    names.removeIf(name -> then.get(name) instanceof String text && text.equals(now.get(name)));
-    for (String name : names) {
-      String before = then.containsKey(name) ? Json.write(then.get(name)) : "absent";
-      String after = now.containsKey(name) ? Json.write(now.get(name)) : "absent";
-      if (!before.equals(after)) {
-        differences.add(
-            Text.of("fact.changed", path + " " + name, Run.cut(before, 200), Run.cut(after, 200)));
-      }
-    }
-    return differences;
   }
 
   GateRequest gateRequest(Node node) {

@@ -143,7 +143,7 @@ public final class Gatekeeper {
 
   /** Says so if the step's own gate has passed too long ago. */
   public Optional<Text> lapseOf(Node node) {
-    return run.gate(node).hasPassed() ? approvals.tooOld(node) : Optional.empty();
+    return run.gate(node).hasPassed() ? new ApprovalValidity(run).tooOld(node) : Optional.empty();
   }
 
   /** A reset may have lost a denial or an abort, so no decision from before it counts. */
@@ -183,7 +183,9 @@ public final class Gatekeeper {
     List<Text> differences =
         approvals.differences(gate, node, run.step(node).inputs.values(), Optional.empty());
     Optional<Text> old =
-        approvals.tooOld(gate).or(() -> StandingClaims.whyNoLonger(run, run.gate(gate), node));
+        new ApprovalValidity(run)
+            .tooOld(gate)
+            .or(() -> StandingClaims.whyNoLonger(run, run.gate(gate), node));
     if (!differences.isEmpty() || old.isPresent()) {
       ask(gate, node, old.map(List::of).orElse(differences));
       return false;
