@@ -48,7 +48,8 @@ final class HostsSandbox implements AutoCloseable {
 
   HostsSandbox(Path folder, int linkCount, int fleetSize) throws IOException {
     hosts = new SshHosts(folder.resolve("hosts"));
-    web = hosts.start("web");
+    // A worker takes each link for another host, and so logs in through all of them at once.
+    web = hosts.start("web", "MaxStartups 100");
     links = Stream.generate(() -> hosts.newLink(web)).limit(linkCount).toList();
     fleet = IntStream.range(0, fleetSize).mapToObj(number -> hosts.start("app-" + number)).toList();
     // A test searches Temporal's database for the secret.
