@@ -8,7 +8,7 @@ bash=${TASUKI_TEST_BASH:-$(command -v bash)}
 ln -s "$bash" bin/sh
 ln -s "$bash" bin/bash
 # The tests' own scripts need those of the second line.
-for tool in awk cat date grep id ln ls mkdir mkfifo mktemp mv rm shasum sleep tail tr find gzip tar \
+for tool in awk cat date grep id ln ls mkdir mkfifo mktemp mv rm shasum sleep tail tr find gzip openssl tar \
   cp seq tee timeout touch; do
   real=$(command -v "$tool")
   ln -s "$real" bin/

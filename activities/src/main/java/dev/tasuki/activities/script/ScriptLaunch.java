@@ -21,7 +21,8 @@ public record ScriptLaunch(
     Map<String, String> secrets,
     Duration timeLimit,
     Map<String, CarriedFile> files,
-    Role role) {
+    Role role,
+    Erasure erasure) {
   /** What the place does for a script besides running it. */
   public enum Role {
     PLAIN,
@@ -34,6 +35,17 @@ public record ScriptLaunch(
      * left, in whichever session. The next attempt must not overlap with such a process.
      */
     PREVIEWED_CHANGE
+  }
+
+  /** When the place deletes the script's files by itself, in case no worker cleans up. */
+  public enum Erasure {
+    /** None of them is secret. */
+    NEVER,
+
+    AT_THE_END,
+
+    /** The script may return a file, so a worker first gets time to fetch it. */
+    AFTER_A_WAIT
   }
 
   /** Among the files, this is the archive of the folder in which the script starts. */
@@ -53,7 +65,7 @@ public record ScriptLaunch(
       Map<String, String> variables,
       Map<String, String> secrets,
       Duration timeLimit) {
-    this(interpreter, text, variables, secrets, timeLimit, Map.of(), Role.PLAIN);
+    this(interpreter, text, variables, secrets, timeLimit, Map.of(), Role.PLAIN, Erasure.NEVER);
   }
 
   @Override

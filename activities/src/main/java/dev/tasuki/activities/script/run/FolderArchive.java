@@ -1,6 +1,7 @@
 package dev.tasuki.activities.script.run;
 
 import dev.tasuki.activities.script.CarriedFile;
+import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.values.type.FileReference;
 import dev.tasuki.values.yaml.PackedFolder;
 import dev.tasuki.values.yaml.PackedFolder.Kind;
@@ -9,6 +10,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -24,7 +28,8 @@ public final class FolderArchive {
 
   private FolderArchive() {}
 
-  public static CarriedFile of(PackedFolder folder) {
+  /** Without a history key, no place keeps the archive. */
+  public static CarriedFile of(PackedFolder folder, Optional<HistoryKey> historyKey) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (var tar = new TarArchiveOutputStream(new GZIPOutputStream(bytes), "UTF-8")) {
       tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
@@ -35,7 +40,12 @@ public final class FolderArchive {
       throw new UncheckedIOException(e);
     }
     byte[] archive = bytes.toByteArray();
-    return new CarriedFile(FileReference.of("folder.tar.gz", archive), () -> archive);
+    return new CarriedFile(
+        FileReference.of("folder.tar.gz", archive),
+        List.of(archive),
+        historyKey
+            .map(key -> key.subkey("folder-archive").proof(List.of(archive)))
+            .map(HexFormat.of()::formatHex));
   }
 
   private static void write(PackedFolder.Item item, TarArchiveOutputStream tar) throws IOException {

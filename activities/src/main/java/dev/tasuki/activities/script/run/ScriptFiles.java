@@ -59,8 +59,7 @@ public final class ScriptFiles {
     if (input.returnsFiles() || !input.givenFiles().isEmpty()) {
       store.checkConfigured();
     }
-    if (input.declaredOutputs().values().stream()
-        .anyMatch(output -> output.type() == DeclaredOutput.Type.SECRET_FILE)) {
+    if (returnsSecret(input)) {
       secretsOf(attempt).checkConfigured();
     }
     SortedMap<String, CarriedFile> files = new TreeMap<>();
@@ -73,6 +72,11 @@ public final class ScriptFiles {
                     ? secret(variable, file, attempt)
                     : ordinary(variable, file, attempt)));
     return files;
+  }
+
+  static boolean returnsSecret(ScriptInput input) {
+    return input.declaredOutputs().values().stream()
+        .anyMatch(output -> output.type() == DeclaredOutput.Type.SECRET_FILE);
   }
 
   private CarriedFile ordinary(String variable, FileReference file, Attempt attempt) {

@@ -8,6 +8,7 @@ import dev.tasuki.activities.script.CarriedFile;
 import dev.tasuki.catalogue.script.ScriptFolder;
 import dev.tasuki.runs.binding.BoundPart;
 import dev.tasuki.runs.file.FileStore;
+import dev.tasuki.runs.signature.HistoryKeys;
 import dev.tasuki.runs.start.RunReference;
 import dev.tasuki.runs.start.Target;
 import dev.tasuki.values.error.RunbookError;
@@ -64,7 +65,7 @@ public record ScriptFolders(
   public CarriedFile archive(ScriptFolder folder, Attempt attempt) {
     store.checkConfigured();
     if (folder.repository().isEmpty()) {
-      return FolderArchive.of(stored(folder, folder.digest()));
+      return archive(folder, folder.digest());
     }
     Resolved resolved = resolve(folder, attempt);
     BoundPart now = part(folder, resolved, attempt);
@@ -73,7 +74,11 @@ public record ScriptFolders(
         .binding()
         .filter(_ -> !folder.pinned() && attempt.call().approval().isPresent())
         .ifPresent(it -> BindingChanged.check(it, List.of(now), _ -> Optional.of(now.value())));
-    return FolderArchive.of(stored(folder, resolved.digest()));
+    return archive(folder, resolved.digest());
+  }
+
+  private CarriedFile archive(ScriptFolder folder, String digest) {
+    return FolderArchive.of(stored(folder, digest), store.keys().get().map(HistoryKeys::current));
   }
 
   private static BoundPart part(ScriptFolder folder, Resolved resolved, Attempt attempt) {

@@ -197,7 +197,14 @@ final class ScriptSession implements AutoCloseable {
         .forEach(name -> variables.put(name, ""));
     ScriptLaunch launch =
         new ScriptLaunch(
-            interpreter, text, variables, secrets.values(), timeLimit.plus(GRACE), files, role());
+            interpreter,
+            text,
+            variables,
+            secrets.values(),
+            timeLimit.plus(GRACE),
+            files,
+            role(),
+            erasure());
     // The recording notes which secrets the script begins with, since it may rotate them.
     recording(handle, secrets).close();
     Supplier<ScriptHandle> start =
@@ -215,6 +222,20 @@ final class ScriptSession implements AutoCloseable {
     return input.preview().isPresent()
         ? ScriptLaunch.Role.PREVIEWED_CHANGE
         : ScriptLaunch.Role.PLAIN;
+  }
+
+  /** A folder counts as secret, since it may hold the values of sensitive variables. */
+  private ScriptLaunch.Erasure erasure() {
+    if (input instanceof PreviewScript.Input || ScriptFiles.returnsSecret(input)) {
+      return ScriptLaunch.Erasure.AFTER_A_WAIT;
+    }
+    if (input.folder().isEmpty()
+        && input.givenFiles().values().stream().noneMatch(FileReference::secret)) {
+      return ScriptLaunch.Erasure.NEVER;
+    }
+    return input.returnsFiles()
+        ? ScriptLaunch.Erasure.AFTER_A_WAIT
+        : ScriptLaunch.Erasure.AT_THE_END;
   }
 
   ScriptWatch watch(ScriptHandle handle) {

@@ -23,12 +23,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs scripts through a {@link RemoteShell}. Apart from files, each method is one request. All
  * state is at the place: {@code folders.sh} describes it.
  */
 public final class ShellPlace implements ScriptPlace {
+  private static final Logger LOG = LoggerFactory.getLogger(ShellPlace.class);
   private static final Duration REQUEST_TIME = Duration.ofSeconds(30);
   private static final int LONGEST_DETAIL = 300;
 
@@ -99,6 +102,9 @@ public final class ShellPlace implements ScriptPlace {
 
   @Override
   public void start(Reservation reservation, ScriptLaunch script, Runnable fence) {
+    if (script.erasure() != ScriptLaunch.Erasure.NEVER) {
+      ask(requests.startEraser(reservation, script.erasure()), Duration.ZERO);
+    }
     script
         .files()
         .forEach((variable, file) -> {
@@ -120,7 +126,7 @@ public final class ShellPlace implements ScriptPlace {
 
   /** Sends the archive only if the place does not have it unaltered. */
   private void unpack(Reservation reservation, CarriedFile archive) {
-    byte[] request = requests.unpack(reservation, archive.reference());
+    byte[] request = requests.unpack(reservation, archive);
     if (ask(request, Duration.ZERO).value("archive").isEmpty()) {
       return;
     }
@@ -167,9 +173,18 @@ public final class ShellPlace implements ScriptPlace {
   @Override
   public void cleanUp(Reservation reservation) {
     try {
-      ask(requests.cleanUp(reservation), Duration.ZERO);
+      reservations(ask(requests.cleanUp(reservation), Duration.ZERO)).forEach(this::replaceEraser);
     } catch (RunbookException e) {
       rethrowUnlessGone(e);
+    }
+  }
+
+  /** The folder is another script's, so a failure must not fail this one's cleanup. */
+  private void replaceEraser(Reservation other) {
+    try {
+      ask(requests.startEraser(other, ScriptLaunch.Erasure.AFTER_A_WAIT), Duration.ZERO);
+    } catch (RunbookException e) {
+      LOG.warn("The files of {} stay until a later cleanup: {}", other.name(), e.getMessage());
     }
   }
 
@@ -227,6 +242,8 @@ public final class ShellPlace implements ScriptPlace {
       case "file-unwritten" -> Text.of("shell.file.unwritten", detail(words.getLast()));
       case "file-differs" -> Text.of("shell.file.differs", detail(words.getLast()));
       case "file-missing" -> Text.of("shell.file.missing", detail(words.getLast()));
+      case "file-expired" ->
+          Text.of("shell.file.expired", detail(words.getLast()), limits.patience().toMinutes());
       case "file-unreadable" -> Text.of("shell.file.unreadable", detail(words.getLast()));
       case "file-uncopied" -> Text.of("shell.file.uncopied", detail(words.getLast()));
       case "file-large" ->

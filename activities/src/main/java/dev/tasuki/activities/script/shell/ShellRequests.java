@@ -3,6 +3,8 @@ package dev.tasuki.activities.script.shell;
 import static dev.tasuki.activities.script.shell.ShellProgram.quote;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.hash.Hashing;
+import dev.tasuki.activities.script.CarriedFile;
 import dev.tasuki.activities.script.Reservation;
 import dev.tasuki.activities.script.ReturnedFile;
 import dev.tasuki.activities.script.ScriptLaunch;
@@ -42,6 +44,7 @@ final class ShellRequests {
   private static final String SUPERVISOR = functions("supervisor.sh");
   private static final String FILES = functions("files.sh");
   private static final String ARCHIVES = functions("archives.sh");
+  private static final String ERASER = functions("eraser.sh");
   private static final String LAUNCH = functions("launch.sh");
 
   /** It replaces functions of the other files, and so comes after them. */
@@ -95,7 +98,16 @@ final class ShellRequests {
         about(reservation)
             .set("_interpreter", script.interpreter().getFirst())
             .set("_carried", script.files().containsKey(ScriptLaunch.FOLDER) ? "yes" : "")
-            .set("_supervision", supervision.text()));
+            .set("_detached", supervision.text()));
+  }
+
+  byte[] startEraser(Reservation reservation, ScriptLaunch.Erasure erasure) {
+    ShellProgram eraser =
+        about(reservation, PROCESSES, FOLDERS, OBSERVE, ERASER, MACOS)
+            .set("_patience", limits.patience())
+            .set("_returns", erasure == ScriptLaunch.Erasure.AFTER_A_WAIT ? "yes" : "")
+            .add("erase_in_time \"$1\"");
+    return request("start_eraser", about(reservation).set("_detached", eraser.text()));
   }
 
   byte[] observe(Reservation reservation, long stdoutOffset, long stderrOffset, Duration wait) {
@@ -142,13 +154,16 @@ final class ShellRequests {
         .set("_number", number);
   }
 
-  byte[] unpack(Reservation reservation, FileReference archive) {
+  byte[] unpack(Reservation reservation, CarriedFile archive) {
+    String key = archive.key().orElse("");
     return request(
         "unpack",
         about(reservation, FILES, ARCHIVES)
             .set("_variable", ScriptLaunch.FOLDER)
-            .set("_name", archive.name())
-            .set("_digest", archive.digest().substring("sha256:".length())));
+            .set("_name", archive.reference().name())
+            .set("_digest", archive.reference().digest().substring("sha256:".length()))
+            .set("_key", key)
+            .set("_id", Hashing.sha256().hashString(key, UTF_8).toString()));
   }
 
   byte[] stop(Reservation reservation) {

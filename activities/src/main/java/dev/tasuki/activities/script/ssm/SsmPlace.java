@@ -27,7 +27,8 @@ import java.util.Optional;
 public final class SsmPlace implements ScriptPlace {
   /** Each 17 KB of compressed output takes a command. */
   private static final ShellLimits LIMITS =
-      new ShellLimits(8 * 1024, 16 * 1024, ShellLimits.DEFAULT.grace());
+      new ShellLimits(
+          8 * 1024, 16 * 1024, ShellLimits.DEFAULT.grace(), ShellLimits.DEFAULT.patience());
 
   private static final Duration SHORTEST_WAIT = Duration.ofSeconds(15);
 

@@ -27,9 +27,13 @@ receive_piece() {
 }
 
 check_returned() {
-  if [ -e "$_dir/folder" ]; then read -r _copy <"$_dir/folder" && cd "$_copy" || return 1; fi
+  _absent=file-missing
+  [ ! -e "$_dir/expired" ] || _absent=file-expired
+  if [ -e "$_dir/folder" ] && [ "$_path" = "${_path#/}" ]; then
+    read -r _copy <"$_dir/folder" && cd "$_copy" || refuse "$_absent" "$_output"
+  fi
   [ -x . ] || cd "${HOME:-/}" 2>/dev/null || cd / || return 1
-  [ -e "$_path" ] || refuse file-missing "$_output"
+  [ -e "$_path" ] || refuse "$_absent" "$_output"
   [ -f "$_path" ] && [ -r "$_path" ] || refuse file-unreadable "$_output"
 }
 

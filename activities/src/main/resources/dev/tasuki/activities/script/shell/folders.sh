@@ -124,19 +124,9 @@ reserve() {
   [ -n "$_listed" ] || try_bases create_in || refuse directory
 }
 
-start() {
-  locate || return 0
-  # sudo keeps the working directory, even if the new user cannot enter it.
-  [ -x . ] || cd "${HOME:-/}" 2>/dev/null || cd / || return 1
-  if [ -n "$_carried" ] && ! { read -r _copy <"$_dir/folder" && cd "$_copy"; } 2>/dev/null; then
-    if revoke; then refuse directory; fi
-    return 0
-  fi
-  if ! command -v "$_interpreter" >/dev/null; then
-    if revoke; then refuse interpreter "$_interpreter"; fi
-    return 0
-  fi
-  set -- -s -- "$_dir" "tasuki-supervisor:$_folder"
+# detach ROLE runs _detached in a shell that outlives the request.
+detach() {
+  set -- -s -- "$_dir" "tasuki-$1:$_folder"
   if command -v setsid >/dev/null; then
     # "&" would make the script ignore SIGINT and SIGQUIT. Instead, the second setsid
     # forks, since the first has made it a group leader.
@@ -147,9 +137,47 @@ start() {
     set -- bash --posix -c 'set -m; BASH_ENV= bash "$@" &' bash "$@"
   fi
   if env --default-signal >/dev/null 2>&1; then set -- env --default-signal "$@"; fi
+  printf %s "$_detached" | "$@" 2>/dev/null
+}
+
+start() {
+  locate && [ ! -e "$_dir/revoked" ] || return 0
+  # sudo keeps the working directory, even if the new user cannot enter it.
+  [ -x . ] || cd "${HOME:-/}" 2>/dev/null || cd / || return 1
+  if [ -n "$_carried" ] && ! { read -r _copy <"$_dir/folder" && cd "$_copy"; } 2>/dev/null; then
+    if revoke; then refuse directory; fi
+    return 0
+  fi
+  if ! command -v "$_interpreter" >/dev/null; then
+    if revoke; then refuse interpreter "$_interpreter"; fi
+    return 0
+  fi
   # The supervisor closes its output once the claim is decided.
-  _failure=$(printf %s "$_supervision" | "$@" 2>/dev/null)
+  _failure=$(detach supervisor)
   if [ -n "$_failure" ] && revoke; then refuse directory; fi
+}
+
+start_eraser() {
+  locate || return 0
+  [ "$(detach eraser)" = begun ] || refuse directory
+}
+
+# Lists the folders whose eraser has died, as in a reboot. A process id would not
+# tell, since several hosts or pods may share the directory.
+list_forsaken() {
+  set -- "${_dir%/*}"/*/eraser
+  [ -e "$1" ] || return 0
+  find "$@" -mmin +5 2>/dev/null | while read -r _found; do
+    _found=${_found%/*}
+    printf 'folder %s\n' "${_found##*/}"
+  done
+}
+
+remove() {
+  rm -rf "$@" 2>/dev/null && return
+  # The script may have made a folder read-only, or left a process that adds a file just now.
+  chmod -R u+rwx "$@" 2>/dev/null
+  rm -rf "$@"
 }
 
 # It also removes the archives of archives.sh that no script has used for a day.
@@ -158,8 +186,5 @@ clean_up() {
   for _kept in "${_dir%/*}"/archive.*; do
     [ ! -e "$_kept" ] || find "$_kept" -mtime +0 -exec rm -f {} + 2>/dev/null
   done
-  rm -rf "$_dir" 2>/dev/null && return
-  # The script may have made a folder read-only, or left a process that adds a file just now.
-  chmod -R u+rwx "$_dir" 2>/dev/null
-  rm -rf "$_dir"
+  remove "$_dir" && list_forsaken
 }

@@ -119,6 +119,42 @@ final class HostScriptsIT {
   }
 
   @Test
+  void nothingSensitiveStaysOfARunThatIsTerminatedDuringAScript() {
+    world.web.write("/srv/stall", "");
+    String run = world.begin("carry-secrets", Map.of("host", world.links.getFirst().address()));
+    world.runs.approve(run);
+    var _ =
+        world.runs.await(
+            run,
+            "asks again",
+            view -> !view.changes().isEmpty() && !view.open().approvals().isEmpty());
+    world.runs.approve(run);
+    await("the script runs", () -> Files.exists(world.web.file("/srv/stall.reached")));
+    assertThat(filesWithTheValue()).contains("/given/PLAN/plan", "/prod.tfvars", "/folder.tar.gz");
+
+    world.terminate(run);
+    var _ = world.web.run("rm /srv/stall").ofSuccess();
+
+    await("the host has deleted them", () -> filesWithTheValue().isEmpty());
+    assertThat(world.web.run("ls /var/tmp/tasuki-*/*").ofSuccess()).contains("exit.0", "archive.");
+    var _ = world.web.run("rm -r /var/tmp/tasuki-*/*/").ofSuccess();
+  }
+
+  /** It looks into compressed files too. */
+  private static String filesWithTheValue() {
+    return world
+        .web
+        .run(
+            """
+            find /var /tmp /dev/shm /home /srv -type f -size +0 2>/dev/null | while read -r file; do
+              if gzip -dcf 2>/dev/null <"$file" | grep -aq %s; then echo "$file"; fi
+            done
+            """
+                .formatted(HostsSandbox.SENSITIVE))
+        .ofSuccess();
+  }
+
+  @Test
   void theDoctorTriesEveryHostAndNamesADeadOne() throws IOException {
     int port = Ports.free();
     String dead = "127.0.0.1:" + port;

@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  */
 final class HostsSandbox implements AutoCloseable {
   static final String TOKEN = "plum-wine-4711-at-dusk";
+  static final String SENSITIVE = "barley-tea-0815-at-dawn";
 
   final SshHosts hosts;
   final SshHost web;
@@ -95,7 +96,11 @@ final class HostsSandbox implements AutoCloseable {
     }
     Files.writeString(
         folder.resolve("carry.yaml"), ResourceText.of(HostsSandbox.class, "carry.yaml"));
+    Files.writeString(
+        folder.resolve("carry-secrets.yaml"),
+        ResourceText.of(HostsSandbox.class, "carry-secrets.yaml"));
     Path site = Files.createDirectory(folder.resolve("site"));
+    Files.writeString(site.resolve("prod.tfvars"), SENSITIVE);
     Files.writeString(site.resolve("設定 1.yml"), "- approved\r\n");
     Files.setPosixFilePermissions(
         Files.writeString(site.resolve("deploy.sh"), "cat 設定*; echo scribble >'設定 1.yml'\n"),
@@ -111,7 +116,7 @@ final class HostsSandbox implements AutoCloseable {
           deploy: { user: deploy, key: "file:%s", sudo: app }
           look: { user: look, key: "file:%s", reads: true }
         secrets: { token: "file:%s" }
-        runbooks: [append-line, append-probed, append-briefly, restart-in-waves, carry]
+        runbooks: [append-line, append-probed, append-briefly, restart-in-waves, carry, carry-secrets]
         targets: [%s]
     """
         .formatted(
@@ -163,6 +168,10 @@ final class HostsSandbox implements AutoCloseable {
             .path("workflowTaskCompletedEventId")
             .asText();
     temporal(run, "reset", "--event-id", task, "--reason", "a test");
+  }
+
+  void terminate(String run) {
+    temporal(run, "terminate", "--reason", "a test");
   }
 
   private String temporal(String run, String... arguments) {

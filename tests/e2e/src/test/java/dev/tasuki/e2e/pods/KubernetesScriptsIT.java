@@ -220,10 +220,6 @@ final class KubernetesScriptsIT {
     assertThat(cluster.ledger(runbook).lines()).containsExactly("one change", "400000");
     SecretSearch.assertNowhere(
         Map.of("given", ScriptCluster.PASSWORD), SecretSearch.places(sandbox));
-    // The folder's archive stays for the next script.
-    for (String pod : webPods()) {
-      cluster.kubectl("exec", pod, "--", "sh", "-c", "rm -f /dev/shm/*/archive.*");
-    }
     awaitNothingLeft();
   }
 

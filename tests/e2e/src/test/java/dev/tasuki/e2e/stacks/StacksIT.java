@@ -238,7 +238,7 @@ final class StacksIT {
         places);
   }
 
-  /** The archives of the folders may stay, since they hold only the runbooks' own files. */
+  /** The archives of the folders may stay, since they are encrypted. */
   private static String leftOnTheHost() {
     return world.host.run("find /var/tmp -mindepth 2 -maxdepth 2 ! -name 'archive.*'").ofSuccess();
   }

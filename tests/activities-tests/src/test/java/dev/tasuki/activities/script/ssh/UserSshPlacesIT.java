@@ -141,7 +141,8 @@ final class UserSshPlacesIT {
             Map.of(),
             LONG,
             Map.of(),
-            ScriptLaunch.Role.PREVIEWED_CHANGE),
+            ScriptLaunch.Role.PREVIEWED_CHANGE,
+            ScriptLaunch.Erasure.NEVER),
         () -> {});
 
     assertThat(

@@ -11,6 +11,7 @@ import dev.tasuki.activities.script.PlaceDescription;
 import dev.tasuki.activities.script.Reservation;
 import dev.tasuki.activities.script.ReturnedFile;
 import dev.tasuki.activities.script.ScriptLaunch;
+import dev.tasuki.activities.script.ScriptLaunch.Erasure;
 import dev.tasuki.activities.script.ScriptObservation;
 import dev.tasuki.activities.script.ScriptState;
 import dev.tasuki.activities.script.run.FolderArchive;
@@ -19,6 +20,7 @@ import dev.tasuki.activities.script.shell.ShellLimits;
 import dev.tasuki.activities.script.shell.ShellPlace;
 import dev.tasuki.activities.script.shell.ShellResult;
 import dev.tasuki.processes.Await;
+import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.values.error.RunbookError;
 import dev.tasuki.values.error.RunbookException;
 import dev.tasuki.values.json.Json;
@@ -61,6 +63,10 @@ abstract class ShellCases {
   private static final String DAEMON =
       "/usr/bin/setsid /bin/sh -c 'echo $$ >child.pid; echo >begun; read x <gate' >/dev/null 2>&1 & ";
   private static final String FOLDER = "state/tasuki-*/step.*";
+  private static final Duration HOUR = Duration.ofHours(1);
+  private static final String SENSITIVE = "plum-wine-4711";
+  private static final HistoryKey KEY =
+      new HistoryKey("k1", HistoryKey.newText(), Optional.empty());
 
   @TempDir Path home;
   ShellPlace place;
@@ -103,7 +109,7 @@ abstract class ShellCases {
     Files.writeString(stack.resolve(name), "a\r\n\0");
     Files.createSymbolicLink(stack.resolve(".link"), Path.of(name));
     sh("printf '#!/bin/sh\\ncat .link' >stack/show && chmod +x stack/show");
-    CarriedFile archive = FolderArchive.of(new FolderOnDisk(stack).packed());
+    CarriedFile archive = FolderArchive.of(new FolderOnDisk(stack).packed(), Optional.empty());
 
     place.start(
         reservation,
@@ -114,7 +120,8 @@ abstract class ShellCases {
             Map.of(),
             LONG,
             Map.of(ScriptLaunch.FOLDER, archive),
-            ScriptLaunch.Role.PLAIN),
+            ScriptLaunch.Role.PLAIN,
+            Erasure.NEVER),
         () -> {});
 
     ScriptObservation seen = end();
@@ -610,6 +617,133 @@ abstract class ShellCases {
     assertFails(() -> fetch(file), RunbookError.TARGET_INVALID, cause);
   }
 
+  @Test
+  void withoutAWorkerSecretsGoWhenTheScriptEndsAndItsResultStays() throws IOException {
+    startWithSecrets(
+        "cd \"$OLD\"; "
+            + WAITS
+            + "cp \"$IN\" \"$TASUKI_FOLDER/a.tfvars\" \"$TASUKI_FILES\" && exit 3",
+        Erasure.AT_THE_END);
+    awaitReady();
+    awaitEraser();
+    assertThat(filesWithTheValue()).contains("/given/IN/plan", "/a.tfvars", "/folder.tar.gz");
+
+    sh("echo >gate");
+
+    await(() -> filesWithTheValue().isEmpty());
+    assertThat(end().state()).isEqualTo(ended(3));
+    assertThat(text(end().stdout())).isEqualTo("ready\n");
+  }
+
+  @Test
+  void aFileThatIsNotFetchedInTimeExpiresAndTheResultStays() throws IOException {
+    place = place(withClock(shell("")));
+    startWithSecrets(
+        "cp \"$IN\" \"$TASUKI_FILES\"; echo \"$TASUKI_FILES/plan\"; echo kept >\"$OLD/report\"",
+        Erasure.AFTER_A_WAIT);
+    var plan = new ReturnedFile("out", text(end().stdout()).strip(), true);
+    awaitEraser();
+    assertThat(fetch(plan)).asString().isEqualTo(SENSITIVE);
+
+    await(this::isEmptiedAnHourLater);
+
+    assertThat(end().state()).isEqualTo(ended(0));
+    assertFails(() -> fetch(plan), RunbookError.TARGET_INVALID, "no worker fetched");
+    assertFails(() -> fetch("a.tfvars"), RunbookError.TARGET_INVALID, "no worker fetched");
+    assertThat(fetch(home.resolve("report").toString())).asString().isEqualTo("kept\n");
+  }
+
+  @Test
+  void aReservationThatIsFilledAndNeverStartedIsRevokedAndEmptied() throws IOException {
+    ScriptLaunch script = withSecrets("touch \"$OLD/ran\"", Erasure.AFTER_A_WAIT);
+    ShellPlace lost = place(withClock(withoutStart()));
+    assertFails(
+        () -> lost.start(reservation, script, () -> {}), RunbookError.OUTCOME_UNKNOWN, "confirmed");
+    assertThat(filesWithTheValue()).contains("/given/IN/plan", "/a.tfvars");
+
+    await(this::isEmptiedAnHourLater);
+    place.start(reservation, script, () -> {});
+
+    assertThat(end().state()).isEqualTo(new ScriptState.NeverBegan());
+    assertThat(home.resolve("ran")).doesNotExist();
+  }
+
+  /** The eraser renews its marker each time that it has looked at the script. */
+  private void awaitEraser() {
+    String marker = FOLDER + "/eraser";
+    sh("touch -t 200001010000 " + marker);
+    await(() -> succeeds("[ $(echo " + marker + ") -nt path ]"));
+  }
+
+  /** The eraser's time is then the number in the file "clock", in hundredths of a second. */
+  private RemoteShell withClock(RemoteShell shell) {
+    sh("echo 0 >clock");
+    String call = "\nerase_in_time \"";
+    String clock = "\nread_uptime() { read -r _now <\"" + home.resolve("clock") + "\"; }";
+    return (request, timeout, fence) ->
+        shell.run(
+            new String(request, UTF_8).replace(call, clock + call).getBytes(UTF_8), timeout, fence);
+  }
+
+  private boolean isEmptiedAnHourLater() {
+    sh("echo $(($(cat clock) + " + HOUR.toMillis() / 10 + ")) >later && mv later clock");
+    return filesWithTheValue().isEmpty();
+  }
+
+  private RemoteShell withoutStart() {
+    return (request, timeout, fence) ->
+        new String(request, UTF_8).contains("; (start) ")
+            ? new ShellResult(-1, "", "")
+            : shell("").run(request, timeout, fence);
+  }
+
+  @Test
+  void aLaterCleanupEmptiesAFolderWhoseEraserHasDiedAndNoOther() throws IOException {
+    Reservation later = place.reserve("later", LONG);
+    // This is what a reboot leaves of a script that was running.
+    startWithSecrets("true", Erasure.NEVER);
+    assertThat(end().state()).isEqualTo(ended(0));
+    sh("cd " + FOLDER + " && mv exit.0 pending && touch eraser");
+    place.cleanUp(later);
+    assertThat(filesWithTheValue()).isNotEmpty();
+
+    sh("touch -t 200001010000 " + FOLDER + "/eraser");
+    place.cleanUp(place.reserve("later", LONG));
+
+    await(() -> filesWithTheValue().isEmpty());
+    assertThat(end().state()).isInstanceOf(ScriptState.Lost.class);
+  }
+
+  private void startWithSecrets(String text, Erasure erasure) throws IOException {
+    place.start(reservation, withSecrets(text, erasure), () -> {});
+  }
+
+  private ScriptLaunch withSecrets(String text, Erasure erasure) throws IOException {
+    Path stack = Files.createDirectory(home.resolve("stack"));
+    Files.writeString(stack.resolve("a.tfvars"), SENSITIVE);
+    byte[] plan = SENSITIVE.getBytes(UTF_8);
+    return new ScriptLaunch(
+        List.of("sh"),
+        text,
+        Map.of("OLD", home.toString()),
+        Map.of(),
+        LONG,
+        Map.of(
+            "IN",
+            new CarriedFile(FileReference.of("plan", plan), () -> plan),
+            ScriptLaunch.FOLDER,
+            FolderArchive.of(new FolderOnDisk(stack).packed(), Optional.of(KEY))),
+        ScriptLaunch.Role.PLAIN,
+        erasure);
+  }
+
+  /** It looks into compressed files too. */
+  private String filesWithTheValue() {
+    String search = "for f; do gzip -dcf <\"$f\" | grep -aq " + SENSITIVE + " && echo \"$f\"; done";
+    return LocalShell.sh(home, "find state -type f -size +0 -exec sh -c '" + search + "' sh {} +")
+        .stdout();
+  }
+
   private byte[] fetch(String path) {
     return fetch(new ReturnedFile("out", path, false));
   }
@@ -630,7 +764,8 @@ abstract class ShellCases {
             Map.of(),
             LONG,
             Map.of("IN", file),
-            ScriptLaunch.Role.PLAIN),
+            ScriptLaunch.Role.PLAIN,
+            Erasure.NEVER),
         () -> {});
   }
 
@@ -655,7 +790,7 @@ abstract class ShellCases {
   }
 
   ShellPlace place(RemoteShell shell) {
-    return place(shell, new ShellLimits(64 * 1024, 128 * 1024, Duration.ofMillis(200)));
+    return place(shell, new ShellLimits(64 * 1024, 128 * 1024, Duration.ofMillis(200), HOUR));
   }
 
   private ShellPlace place(RemoteShell shell, ShellLimits limits) {
@@ -678,7 +813,8 @@ abstract class ShellCases {
   private void start(String text, ScriptLaunch.Role role, Duration limit) {
     place.start(
         reservation,
-        new ScriptLaunch(List.of("sh"), text, Map.of(), Map.of(), limit, Map.of(), role),
+        new ScriptLaunch(
+            List.of("sh"), text, Map.of(), Map.of(), limit, Map.of(), role, Erasure.NEVER),
         () -> {});
   }
 
