@@ -40,6 +40,9 @@ final class RunFolder implements AutoCloseable {
   private static final String RESULT = "result.json";
   private static final String ANSWERS = "answers";
 
+  /** Lists the copies of carried folders, which may hold the values of sensitive variables. */
+  private static final String CARRIED = "carried.json";
+
   private final Path path;
   private final FileChannel lock;
   private final TerminalCommand command;
@@ -170,6 +173,9 @@ final class RunFolder implements AutoCloseable {
         SecretFile.write(file, text.getValue());
       }
     }
+    write(
+        CARRIED,
+        Json.write(folders.keySet().stream().map(path::relativize).map(Path::toString).toList()));
     // They come last, because a script's file may lie in one, and has lost its mode as a text.
     for (Map.Entry<Path, PackedFolder> folder : folders.entrySet()) {
       new FolderOnDisk(folder.getKey()).write(folder.getValue());
@@ -200,6 +206,20 @@ final class RunFolder implements AutoCloseable {
         for (Path file : files().reversed()) {
           Files.deleteIfExists(file);
         }
+      } else if (hasEnded(path) && Files.exists(resolve(CARRIED))) {
+        deleteCarriedFolders();
+      }
+    }
+  }
+
+  private void deleteCarriedFolders() throws IOException {
+    List<Path> carried =
+        Stream.of(Json.read(Files.readString(resolve(CARRIED)), String[].class))
+            .map(this::resolve)
+            .toList();
+    for (Path file : files().reversed()) {
+      if (carried.stream().anyMatch(file::startsWith)) {
+        Files.deleteIfExists(file);
       }
     }
   }

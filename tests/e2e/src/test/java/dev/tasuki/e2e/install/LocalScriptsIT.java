@@ -149,6 +149,34 @@ final class LocalScriptsIT {
     assertThat(shell("grep -rl s3cr3t state || true")).isBlank();
   }
 
+  @Test
+  void noCopyOfACarriedFolderOutlastsTheRun() throws IOException {
+    Files.writeString(
+        folder.resolve("append.yaml"),
+        """
+        runbook: append
+        folder: stack
+        runner: local
+        parameters:
+          word: { type: name }
+        steps:
+          - id: count
+            gate: Count?
+            script.run: wc -c <db.tfvars
+            undo: { none: It only counts. }
+        """);
+    Files.writeString(
+        Files.createDirectory(folder.resolve("stack")).resolve("db.tfvars"), "hunter-4711");
+
+    ProgramOutput asked = job();
+    assertThat(shell("grep -rl hunter-4711 state")).contains("db.tfvars");
+    ProgramOutput ended = job("--approve", found("--approve (\\w+)", asked));
+
+    assertThat(ended.code()).as(ended.text()).isZero();
+    assertThat(shell("grep -rl hunter-4711 state || true")).isBlank();
+    assertThat(shell("find state -name append.yaml")).isNotBlank();
+  }
+
   private void approveAndKillDuringTheScript() throws IOException {
     ProgramOutput asked = job();
     assertThat(asked.code()).as(asked.text()).isEqualTo(4);
