@@ -12,6 +12,7 @@ import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.ComparedValues;
 import dev.tasuki.protocol.activity.EvidenceReference;
 import dev.tasuki.protocol.activity.EvidenceRequest;
 import dev.tasuki.protocol.activity.FailureDetails;
@@ -119,6 +120,9 @@ final class SimulatedHandlers {
   }
 
   private Object action(String name, ActionCall call) {
+    if (ActionPhase.of(name) == ActionPhase.VALUES) {
+      return ComparedValues.of(Map.of(), Map.of());
+    }
     if (ActionPhase.of(name) == ActionPhase.IDENTIFY
         || ActionPhase.of(name) == ActionPhase.RESET_CHECK) {
       return new Look(new TreeMap<>(), List.of(), Fidelity.NONE);

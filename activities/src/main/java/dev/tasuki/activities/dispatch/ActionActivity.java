@@ -357,6 +357,7 @@ public final class ActionActivity implements DynamicActivity {
             handler instanceof CleaningHandler
                     && task.heartbeat().isZero()
                     && phase != ActionPhase.LOOK
+                    && phase != ActionPhase.VALUES
                 ? HEARTBEAT_OF_A_READ
                 : task.heartbeat(),
             task.nanos())

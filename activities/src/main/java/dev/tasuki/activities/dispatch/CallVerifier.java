@@ -116,7 +116,7 @@ record CallVerifier(Credentials credentials, Journal journal, FailureMapper fail
       case RELEASE -> ContractUse.STOP;
       case FOLLOW -> stopping ? ContractUse.STOP : ContractUse.FOLLOW;
       case CLEAN_UP -> stopping ? ContractUse.STOP : ContractUse.CALL;
-      case ACT, LOOK, IDENTIFY, RESET_CHECK, PROBE, RESERVE -> ContractUse.CALL;
+      case ACT, LOOK, VALUES, IDENTIFY, RESET_CHECK, PROBE, RESERVE -> ContractUse.CALL;
     };
   }
 }

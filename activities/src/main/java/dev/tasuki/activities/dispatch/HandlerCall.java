@@ -3,11 +3,14 @@ package dev.tasuki.activities.dispatch;
 import dev.tasuki.activities.handler.ActionHandler;
 import dev.tasuki.activities.handler.ApprovedFacts;
 import dev.tasuki.activities.handler.DetachedHandler;
+import dev.tasuki.activities.handler.PreparingHandler;
+import dev.tasuki.catalogue.ComparedUndos;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.protocol.activity.ActionAnswer;
 import dev.tasuki.protocol.activity.ActionCall;
 import dev.tasuki.protocol.activity.ActionPhase;
+import dev.tasuki.protocol.activity.ComparedValues;
 import dev.tasuki.protocol.activity.ExecutionReport;
 import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.protocol.activity.ProbeAnswer;
@@ -44,6 +47,7 @@ record HandlerCall<I extends Record, O>(
       case RESET_CHECK -> offload.ready(NOTHING);
       case IDENTIFY -> offload.ready(bound(withoutPreview()));
       case LOOK -> offload.ready(bound(look()));
+      case VALUES -> offload.ready(values());
       case PROBE ->
           offload.ready(answers.reduced(journal.probed(probe(), handler), handler, attempt.call()));
       case RESERVE -> offload.ready(detached().reserve(approvedInput(), attempt));
@@ -60,6 +64,13 @@ record HandlerCall<I extends Record, O>(
 
   private Look look() {
     return warned(isPlainReadOfOneOff() ? readInWords() : handler.look(input(), attempt));
+  }
+
+  private Look values() {
+    return handler instanceof PreparingHandler<I, O> preparing
+            && ComparedUndos.covers(facts(), attempt.call().input())
+        ? preparing.values(input(), attempt)
+        : ComparedValues.none();
   }
 
   /** The rights of a one-off step are checked even if its inputs are not all known yet. */

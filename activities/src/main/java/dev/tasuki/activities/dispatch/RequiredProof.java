@@ -29,7 +29,7 @@ enum RequiredProof {
     RequiredProof toRead = oneOffRead ? APPROVED_READ : detached ? ofScript : RUN;
     RequiredProof toAct = changes ? CHANGE : toRead;
     return switch (phase) {
-      case LOOK, IDENTIFY, RESET_CHECK -> RUN;
+      case LOOK, VALUES, IDENTIFY, RESET_CHECK -> RUN;
       case CLEAN_UP, FOLLOW, RELEASE -> STEP;
       case PROBE -> detached || oneOffRead ? toAct : RUN;
       case ACT, RESERVE -> toAct;

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.protocol.activity.ActionCall;
+import dev.tasuki.protocol.activity.ComparedValues;
 import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.protocol.approval.FactChange;
 import dev.tasuki.values.error.RunbookError;
@@ -75,10 +76,12 @@ public final class ApprovedFacts {
       return;
     }
     List<String> names = facts.approvalFacts();
-    compare(
-        contract,
-        bound(contract, names, call.approvedFacts().get()),
-        bound(contract, names, Json.tree(found)));
+    SortedMap<String, Object> now = bound(contract, names, Json.tree(found));
+    if (ComparedValues.in(call).isPresent()) {
+      LaterEdits.checkFacts(bound(contract, names, ComparedValues.factsOf(call)), now);
+    } else {
+      compare(contract, bound(contract, names, call.approvedFacts().get()), now);
+    }
   }
 
   /**
@@ -100,7 +103,7 @@ public final class ApprovedFacts {
    * An undo or {@code finally} step is exempt, because nobody can be asked about it again.
    */
   public static void checkImplementation(ActionHandler<?, ?> handler, ActionCall call) {
-    if (call.approvedFacts().isPresent()
+    if ((call.approvedFacts().isPresent() && ComparedValues.in(call).isEmpty())
         || call.approval().filter(proof -> !proof.aside()).isPresent()) {
       SortedMap<String, Object> approved = call.approvedFacts().orElseGet(TreeMap::new);
       compare(
@@ -113,6 +116,7 @@ public final class ApprovedFacts {
   /** Whether the approved facts name another jar or other settings than the handler has. */
   public static boolean nameOtherImplementation(ActionHandler<?, ?> handler, ActionCall call) {
     return call.approvedFacts()
+        .filter(_ -> ComparedValues.in(call).isEmpty())
         .map(facts -> only(List.of(DeclaredAction.IMPLEMENTATION), facts))
         .filter(approved -> !approved.equals(implementation(handler)))
         .isPresent();

@@ -1,7 +1,9 @@
 package dev.tasuki.activities.handler;
 
 import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.protocol.activity.ComparedValues;
 import dev.tasuki.protocol.activity.Look;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
@@ -39,6 +41,14 @@ public non-sealed interface PreparingHandler<I extends Record, O> extends Action
               return prepared.send();
             });
     return rest.finish();
+  }
+
+  /** Reads the values that this call would overwrite as the undo of a timed change. */
+  default Look values(I input, Attempt attempt) {
+    Look look = look(input, attempt);
+    return look.facts().isEmpty()
+        ? ComparedValues.none()
+        : ComparedValues.of(look.facts(), Map.of());
   }
 
   @Override

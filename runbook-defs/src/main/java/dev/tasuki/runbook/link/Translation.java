@@ -10,6 +10,7 @@ import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.definition.TimeLimit;
 import dev.tasuki.runbook.definition.Undo;
 import dev.tasuki.runbook.definition.Until;
 import java.util.ArrayList;
@@ -153,7 +154,7 @@ public final class Translation {
                   g.approvers(),
                   g.expires(),
                   g.onDenied(),
-                  g.limit()))
+                  g.limit().map(it -> limit(name, it))))
           .map(cover::with)
           .orElse(cover);
     }
@@ -222,6 +223,11 @@ public final class Translation {
       return until.saying(
           template(name + ".status", until.status()),
           template(name + ".give-up", until.giveUpMessage()));
+    }
+
+    private TimeLimit limit(String name, TimeLimit limit) {
+      return new TimeLimit(
+          limit.length(), limit.upTo(), limit.unchecked().map(it -> text(name + ".unchecked", it)));
     }
 
     private Undo undo(String name, Undo undo) {

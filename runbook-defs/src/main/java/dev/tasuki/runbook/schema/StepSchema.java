@@ -258,6 +258,8 @@ final class StepSchema {
                 "up-to",
                 duration(
                     "With for: the longest time with all extensions; twice as long if left out."),
+                "unchecked",
+                text("With for: why an undo that cannot be compared may run; shown to approvers."),
                 "on-denied",
                 word("What follows a no.", Keywords.ON_DENIED.keySet()))));
     definitions.put(

@@ -2,6 +2,7 @@ package dev.tasuki.simulator;
 
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.protocol.activity.ActionCall;
+import dev.tasuki.protocol.activity.ActionPhase;
 import dev.tasuki.values.error.RunbookError;
 import java.time.Duration;
 import java.util.List;
@@ -47,6 +48,8 @@ final class Delivery {
       }
     } else if (activity.equals("store.get")) {
       fault = scene.choices.at(point, 0.2, Fault.OF_A_READ);
+    } else if (ActionPhase.of(activity) == ActionPhase.VALUES) {
+      fault = scene.choices.at(point, 0.5, List.of(Fault.REFUSED, Fault.WORKER_DIES_AT_ONCE));
     } else {
       fault = scene.choices.at(point, 0.025, Fault.OF_ANY_ATTEMPT);
     }

@@ -75,6 +75,7 @@ final class KeptStoriesTest {
           timed-change-and-a-held-verification | raise a on, open b on, undo b on, undo a on
           timed-change-and-an-unknown-outcome | raise a on, open b on, undo b on, undo a on
           timed-change-edited-meanwhile | raise a on, open b on, undo a on
+          timed-change-with-unread-values | raise a on, open b on, lower a off
           """)
   void theTargetsGetExactlyTheRightEffects(String name, String effects) throws IOException {
     Play play = assertHolds(name, RuleChange.LATEST);

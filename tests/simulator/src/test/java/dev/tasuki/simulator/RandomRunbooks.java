@@ -128,7 +128,7 @@ final class RandomRunbooks {
     ArrayNode steps = (ArrayNode) timed.get("first").get("steps");
     for (int at = 0; at < steps.size(); at++) {
       if (steps.get(at).get("gate") instanceof ObjectNode gate) {
-        gate.put("for", any("6s", "40s", "5m"));
+        gate.put("for", any("6s", "40s", "5m")).put("unchecked", "Scripts look first.");
         for (int later = steps.size() - 1; later > at; later--) {
           if (!steps.get(later).get("id").asText().matches("(poll|wait|form|end)\\d+")) {
             steps.remove(later);

@@ -12,6 +12,7 @@ import dev.tasuki.catalogue.declared.DeclaredAction;
 import dev.tasuki.catalogue.declared.DeclaredInput;
 import dev.tasuki.configuration.plugin.PluginSettings;
 import dev.tasuki.protocol.activity.ActionAnswer;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.sdk.Change;
 import dev.tasuki.sdk.Context;
@@ -107,6 +108,14 @@ public final class SimulatedHandlers {
             }
             return delivery.withLog(output(scene.targets.change(request), true));
           });
+    }
+
+    @Override
+    public Look values(DeclaredInput input, Attempt attempt) {
+      if (scene.worker.delivery().has(Fault.REFUSED)) {
+        throw Targets.error(RunbookError.TARGET_DENIED);
+      }
+      return PreparingHandler.super.values(input, attempt);
     }
 
     private Map<String, Object> output(String receipt, boolean ok) {

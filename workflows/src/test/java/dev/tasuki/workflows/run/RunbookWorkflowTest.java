@@ -103,7 +103,7 @@ final class RunbookWorkflowTest extends OnTestServer {
             List.of(),
             Optional.empty(),
             OnDenied.UNDO,
-            Optional.of(new TimeLimit(new Template("2h"), Optional.empty())));
+            Optional.of(new TimeLimit(new Template("2h"), Optional.empty(), Optional.empty())));
     Step cordon = action("cordon", "cordon");
     WorkflowStub run =
         start(SampleRunbooks.of(cordon.copy(cordon.head(), Cover.of(Optional.of(gate)))), true);

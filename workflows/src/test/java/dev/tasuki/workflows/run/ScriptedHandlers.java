@@ -9,6 +9,7 @@ import dev.tasuki.protocol.activity.Announced;
 import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.protocol.activity.CancelledRun;
 import dev.tasuki.protocol.activity.Canceller;
+import dev.tasuki.protocol.activity.ComparedValues;
 import dev.tasuki.protocol.activity.EvidenceReference;
 import dev.tasuki.protocol.activity.EvidenceRequest;
 import dev.tasuki.protocol.activity.Execution;
@@ -34,6 +35,7 @@ import io.temporal.failure.ApplicationFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.SortedMap;
@@ -151,6 +153,9 @@ public final class ScriptedHandlers implements DynamicActivity {
       return new Canceller("");
     }
     ActionCall call = arguments.get(0, ActionCall.class);
+    if (ActionPhase.of(name) == ActionPhase.VALUES) {
+      return ComparedValues.of(Map.of(), Map.of());
+    }
     if (ActionPhase.of(name) == ActionPhase.LOOK
         || ActionPhase.of(name) == ActionPhase.RESET_CHECK) {
       working.getOrDefault(name, () -> {}).run();

@@ -17,6 +17,8 @@ import dev.tasuki.catalogue.aws.CallAws;
 import dev.tasuki.catalogue.aws.CallAws.Input;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.catalogue.aws.operation.ReviewedRow;
+import dev.tasuki.protocol.activity.ComparedValues;
+import dev.tasuki.protocol.activity.Look;
 import dev.tasuki.protocol.activity.ProbeAnswer;
 import dev.tasuki.runs.start.Mode;
 import dev.tasuki.runs.start.Target;
@@ -50,6 +52,9 @@ public final class CallAwsHandler implements PreparingHandler<Input, Object> {
   /** How far AWS's clock may be behind the worker's. */
   private static final Duration CLOCKS = Duration.ofSeconds(30);
 
+  /** In a default VPC, EC2 reports success and lists the rules that it has not found. */
+  private static final String UNKNOWN_RULES = "unknownIpPermissions";
+
   private static final String SENT_AT = "sentAt";
   private static final String SENT_AS = "sentAs";
 
@@ -75,8 +80,8 @@ public final class CallAwsHandler implements PreparingHandler<Input, Object> {
     }
     Target target = attempt.call().target();
     RowReads reads = new RowReads(aws, attempt, call);
-    SortedMap<String, Object> facts = row.facts().map(reads::facts).orElseGet(TreeMap::new);
-    facts.put(CallAws.ACCOUNT, target.id().orElse(target.account()));
+    SortedMap<String, Object> facts = presentFacts(row, reads, target);
+    ComparedValues.in(attempt.call()).ifPresent(left -> OverwrittenValues.check(call, reads, left));
     Text effect =
         Text.of(
             "aws.calls",
@@ -94,6 +99,23 @@ public final class CallAwsHandler implements PreparingHandler<Input, Object> {
                 attempt,
                 ShapedValues.withSecrets(
                     call, reference -> secrets.placeholder(reference, attempt))));
+  }
+
+  private static SortedMap<String, Object> presentFacts(
+      ReviewedRow row, RowReads reads, Target target) {
+    SortedMap<String, Object> facts = row.facts().map(reads::facts).orElseGet(TreeMap::new);
+    facts.put(CallAws.ACCOUNT, target.id().orElse(target.account()));
+    return facts;
+  }
+
+  @Override
+  public Look values(Input input, Attempt attempt) {
+    AwsCall call = call(input);
+    RowReads reads = new RowReads(aws, attempt, call);
+    Map<String, Object> facts = presentFacts(row(input), reads, attempt.call().target());
+    return OverwrittenValues.read(call, reads)
+        .map(values -> ComparedValues.of(facts, values.kept()))
+        .orElseGet(ComparedValues::none);
   }
 
   /**
@@ -160,15 +182,29 @@ public final class CallAwsHandler implements PreparingHandler<Input, Object> {
     List<String> requestIds = new ArrayList<>();
     try {
       AwsAnswer answer = send(request, attempt, aws::change, requestIds);
+      if (answer.fields().get(UNKNOWN_RULES) instanceof List<?> rules && !rules.isEmpty()) {
+        refuseIfTimedUndo(call, attempt);
+      }
       return new Outcome<>(RunbookAnswers.json(call, answer.fields(), requestIds), true);
     } catch (AwsError | NoAwsAnswer e) {
       if (e instanceof AwsError error && row.meansDone(error.code(), call.params())) {
+        if (lost.isEmpty()) {
+          refuseIfTimedUndo(call, attempt);
+        }
         return new Outcome<>(RunbookAnswers.json(call, Map.of(), requestIds), lost.isPresent());
       }
       if (!(new AwsFailures().read(e).orElseThrow() instanceof TargetFailure.Unanswered)) {
         attempt.progress(before);
       }
       throw e;
+    }
+  }
+
+  /** AWS answers alike whether somebody has removed a rule or has edited it, and left it open. */
+  private static void refuseIfTimedUndo(AwsCall call, Attempt attempt) {
+    if (ComparedValues.in(attempt.call()).isPresent()) {
+      throw new RunbookException(
+          RunbookError.CHANGED_MEANWHILE, Text.of("timed.not-as-added", call.operation()));
     }
   }
 

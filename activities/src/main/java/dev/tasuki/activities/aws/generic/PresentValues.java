@@ -71,7 +71,7 @@ final class PresentValues {
    * Finds a field of the response, or of the single resource in it. Deeper fields describe other
    * resources or pending values.
    */
-  private static Optional<JsonNode> field(ObjectNode answer, String name) {
+  static Optional<JsonNode> field(ObjectNode answer, String name) {
     List<JsonNode> found =
         Stream.concat(
                 Stream.<JsonNode>of(answer),
@@ -105,18 +105,18 @@ final class PresentValues {
     }
   }
 
-  private static boolean same(JsonNode now, JsonNode then) {
+  static boolean same(JsonNode now, JsonNode then) {
     if (now.isNumber() && then.isNumber()) {
       return now.asDouble() == then.asDouble();
     }
     return text(now).equals(text(then));
   }
 
-  private static JsonNode tree(Object value) {
+  static JsonNode tree(Object value) {
     return Json.mapper().valueToTree(value);
   }
 
-  private static String text(JsonNode value) {
+  static String text(JsonNode value) {
     return value.isTextual() && !value.asText().isEmpty() ? value.asText() : Json.write(value);
   }
 

@@ -13,6 +13,8 @@ public enum ActionPhase {
   LOOK("", "/look"),
   /** Names the implementation of a declared action whose inputs are incomplete. */
   IDENTIFY("", "/identify"),
+  /** Reads what the undo of a timed change would overwrite; see {@link ComparedValues}. */
+  VALUES("", "/values"),
   /** Fails after a reset or a restore, for a change that no handler makes. */
   RESET_CHECK("", "/reset-check"),
   /** Finds out whether a lost attempt has happened. */

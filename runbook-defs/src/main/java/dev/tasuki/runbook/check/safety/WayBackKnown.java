@@ -1,5 +1,7 @@
 package dev.tasuki.runbook.check.safety;
 
+import dev.tasuki.catalogue.ComparedUndos;
+import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.runbook.check.Rule;
@@ -10,6 +12,7 @@ import dev.tasuki.runbook.definition.Gate;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.TimeLimit;
 import dev.tasuki.runbook.definition.Undo;
+import dev.tasuki.runbook.outline.EarlyInputs;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.Slot;
 import dev.tasuki.values.error.RunbookError;
@@ -17,8 +20,8 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * A gate with {@code for} can undo all that it covers, and the end of its time interrupts no other
@@ -78,14 +81,14 @@ public final class WayBackKnown implements Rule {
           Text.of("timed.inner-gate", node.step().name()),
           Text.of("timed.inner-gate.hint"));
     }
-    for (PlacedStep undo : node.inside(Slot.Kind.UNDO)) {
-      if (overwritesUnseen(undo.step())) {
-        misplaced(
-            subject,
-            gate,
-            Text.of("timed.unseen", undo.step().name()),
-            Text.of("timed.unseen.hint"));
-      }
+    if (gate.step().gate().flatMap(Gate::limit).flatMap(TimeLimit::unchecked).isEmpty()) {
+      uncompared(subject, node)
+          .forEach(name ->
+              misplaced(
+                  subject,
+                  gate,
+                  Text.of("timed.uncompared", name),
+                  Text.of("timed.uncompared.hint")));
     }
     if (lacksUndo(subject, node.step())) {
       subject.error(
@@ -96,12 +99,33 @@ public final class WayBackKnown implements Rule {
     }
   }
 
-  /** No approval of this operation rests on the desired capacity, so no edit of it is noticed. */
-  private static boolean overwritesUnseen(Step step) {
-    return step instanceof Step.Action action
-        && "UpdateAutoScalingGroup".equals(action.with().get("operation"))
-        && action.with().get("params") instanceof Map<?, ?> params
-        && params.containsKey("desiredCapacity");
+  /** The names of the steps in a change's undo that could overwrite an edit without noticing. */
+  private static List<String> uncompared(Subject subject, PlacedStep change) {
+    if (change.step() instanceof Step.Action action
+        && action.undo().isEmpty()
+        && subject.facts(action).map(ContractFacts::inverse).orElse(null)
+            instanceof Inverse.ByAction inverse) {
+      SortedMap<String, Object> with = inverse.inputs(action.with());
+      boolean compared =
+          !Bookkeeping.changesSystem(inverse.action())
+              || subject.catalogue().find(inverse.action()).stream()
+                  .allMatch(it ->
+                      !(it.choose(with) instanceof ContractFacts facts)
+                          || ComparedUndos.covers(facts, with));
+      return compared ? List.of() : List.of(action.name() + "/undo");
+    }
+    return subject.outline().placedSteps().stream()
+        .filter(it -> change.inside(Slot.Kind.UNDO).stream().anyMatch(it::within))
+        .filter(it -> it.step() instanceof Step.Run || changesSystem(subject, it.step()))
+        .filter(it -> !isCompared(subject, it))
+        .map(it -> it.step().name())
+        .toList();
+  }
+
+  private static boolean isCompared(Subject subject, PlacedStep undo) {
+    return undo.step() instanceof Step.Action action
+        && EarlyInputs.areKnown(undo)
+        && subject.facts(action).stream().allMatch(it -> ComparedUndos.covers(it, action.with()));
   }
 
   private static void checkBound(Subject subject, PlacedStep gate) {

@@ -48,7 +48,10 @@ final class GateParser {
 
   private static Optional<TimeLimit> limit(MappingReader reader) {
     Optional<Template> upTo = reader.text("up-to").map(Template::new);
-    return (upTo.isPresent() ? reader.requireText("for") : reader.text("for"))
-        .map(length -> new TimeLimit(new Template(length), upTo));
+    Optional<String> unchecked = reader.text("unchecked");
+    return (upTo.isPresent() || unchecked.isPresent()
+            ? reader.requireText("for")
+            : reader.text("for"))
+        .map(length -> new TimeLimit(new Template(length), upTo, unchecked));
   }
 }

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -117,6 +118,43 @@ final class StacksIT {
 
     assertDone(StackRun.begin(world, STACK, "drift", Map.of()));
     assertDone(StackRun.begin(world, "stack-drift", "drift", Map.of()));
+  }
+
+  @OnlyInLongSuite
+  @Test
+  void aScheduledPlanTellsItsOwnerAboutDrift() throws IOException {
+    StackRun.prepare(world, "scheduled");
+    Path file = world.runbooks.resolve("stack-drift.yaml");
+    String original = Files.readString(file);
+    Cli taro = new Cli(world.sandbox, DemoPerson.TARO);
+    try {
+      Files.writeString(
+          file,
+          original
+              + """
+              owner: "@sre-oncall"
+              triggers:
+                - { source: schedule, cron: "* * * * *", zone: UTC, target: prod-a, with: { name: scheduled } }
+              """);
+      var _ = taro.say("reload");
+
+      assertThat(Await.until(Duration.ofMinutes(3), () -> noticeOfDrift().isPresent())).isTrue();
+      assertThat(noticeOfDrift().orElseThrow())
+          .contains("<@" + world.sandbox.person(DemoPerson.TARO).slackUser() + ">", "2 to add");
+      assertThat(Json.write(world.sandbox.slack().fake().messages()))
+          .containsPattern("terraform_data.first will be created.*requested by a schedule");
+      assertThat(world.host.read("/srv/scheduled/ledger")).isEmpty();
+    } finally {
+      Files.writeString(file, original);
+      var _ = taro.say("reload");
+    }
+  }
+
+  private static Optional<String> noticeOfDrift() {
+    return world.sandbox.slack().fake().messages().stream()
+        .map(Json::write)
+        .filter(it -> it.contains("needs attention"))
+        .findFirst();
   }
 
   @OnlyInLongSuite

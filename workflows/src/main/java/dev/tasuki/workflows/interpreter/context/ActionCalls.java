@@ -147,6 +147,12 @@ public final class ActionCalls {
         purpose, owner, node, input, ActionPhase.LOOK.activityOf(node.action().action()));
   }
 
+  /** Reads what the undo of a timed change would overwrite. */
+  void readValues(Node undo, SortedMap<String, Object> input) {
+    String activity = ActionPhase.VALUES.activityOf(undo.action().action());
+    preview(Purpose.VALUES_LEFT, StepTree.ROOT, undo, input, activity);
+  }
+
   /** Looks up, for a gate, the implementation of a step that cannot be previewed yet. */
   public void identify(String gate, Node node, SortedMap<String, Object> input) {
     preview(

@@ -101,6 +101,10 @@ record TimeLimits(Run run, Approvals approvals) {
     if (undos.size() > MOST_STEPS) {
       lines.add(Text.of("list.and-more", undos.size() - MOST_STEPS));
     }
+    node.gate()
+        .flatMap(Gate::limit)
+        .flatMap(TimeLimit::unchecked)
+        .ifPresent(why -> lines.add(Text.of("timed.unchecked", why)));
     return lines;
   }
 

@@ -12,6 +12,7 @@ import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.ReplacedInputs;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.ValueText;
+import dev.tasuki.workflows.interpreter.context.ValuesLeft;
 import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
 import dev.tasuki.workflows.interpreter.state.Hold;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
@@ -207,7 +208,7 @@ final class Retries {
       }
       case REBOUND -> step.enter();
       case CHANGED_MEANWHILE -> {
-        step.inputs.forgetFacts();
+        new ValuesLeft(run).overwrite(node);
         step.enter();
       }
       case FREEZE -> attempts.goOn(node);

@@ -83,7 +83,9 @@ public enum Purpose {
   @JsonProperty("time-limit")
   TIME_LIMIT(Meanwhile.WAITS),
   @JsonProperty("values-left")
-  VALUES_LEFT(Meanwhile.WORKS);
+  VALUES_LEFT(Meanwhile.WORKS),
+  @JsonProperty("values-again")
+  VALUES_AGAIN(Meanwhile.WORKS);
 
   private enum Meanwhile {
     WORKS,

@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The time of the changes under a gate with {@code for}. It exists from the gate's first request.
@@ -26,6 +28,12 @@ public final class TimedMemory {
 
   /** By the path of each change: after how many of its attempts its values were read. */
   private final SortedMap<String, Integer> read = new TreeMap<>();
+
+  /** By the path of each undo step: how often the read of its values has failed in a row. */
+  private final SortedMap<String, Integer> failedReads = new TreeMap<>();
+
+  /** The undo steps that may run without a comparison. */
+  private final SortedSet<String> unchecked = new TreeSet<>();
 
   static TimedMemory of(String gate, Duration length, Duration longest) {
     TimedMemory timed = new TimedMemory();
@@ -107,6 +115,24 @@ public final class TimedMemory {
   public void end(Optional<Text> early) {
     up = true;
     endedEarly = early;
+  }
+
+  /** Returns how many reads have failed now. */
+  public int failRead(String undo) {
+    return failedReads.merge(undo, 1, Integer::sum);
+  }
+
+  public void readAnew(String undo) {
+    failedReads.remove(undo);
+    unchecked.remove(undo);
+  }
+
+  public void allowUnchecked(String undo) {
+    unchecked.add(undo);
+  }
+
+  public boolean allowsUnchecked(String undo) {
+    return unchecked.contains(undo);
   }
 
   public void cutShort() {

@@ -118,7 +118,9 @@ public final class Unwinder {
       // Each set of inputs that the step ran with is undone separately.
       run.step(node).turnToEarlierTry();
       steps.forEach(restarts::fromTheBeginning);
-      steps.forEach(it -> run.step(it).inputs.forgetFacts());
+      steps.stream()
+          .flatMap(it -> it.withInner().stream())
+          .forEach(it -> run.step(it).inputs.forgetFacts());
       if (steps.getFirst().role != Node.Role.INVERSE) {
         run.step(steps.getFirst()).holds.confirmUndo(false);
       }
@@ -140,11 +142,15 @@ public final class Unwinder {
   /** Gives up the rest of the undo that has this step, so that its change stays in place. */
   public void keep(Node undo) {
     for (RunMemory.Undoable entry : run.memory.stack()) {
-      if (entry.kind == RunMemory.Undoable.Kind.UNDO && steps(entry).contains(undo)) {
+      if (entry.kind == RunMemory.Undoable.Kind.UNDO
+          && steps(entry).stream().anyMatch(undo::inside)) {
         entry.state = UndoState.REGISTERED;
         entry.settled = true;
       }
     }
+    undo.outwards().stream()
+        .filter(group -> group != undo && group.aside())
+        .forEach(group -> run.over(group, StepState.SKIPPED, Text.EMPTY));
   }
 
   private boolean failed(Node node) {

@@ -245,7 +245,8 @@ public final class Walker implements Walk {
     if (run.dropped.leavesOut(node)
         || new ValuesLeft(run).delays(node)
         || run.turns.defer(node)
-        || (wantsLocks(node) && locks.missing(node))) {
+        || (wantsLocks(node) && locks.missing(node))
+        || new ValuesLeft(run).holdIfUnread(node)) {
       return;
     }
     run.begin(node);

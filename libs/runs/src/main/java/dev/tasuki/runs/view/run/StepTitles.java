@@ -82,6 +82,7 @@ public final class StepTitles {
           Map.entry("left-open.job", List.of(0)),
           Map.entry("notification.unknown", List.of(0)),
           Map.entry("timed.undo-of", List.of(0)),
+          Map.entry("timed.unknown", List.of(0)),
           Map.entry("timed.unread", List.of(0)),
           Map.entry("timed.changed-meanwhile", List.of(0)),
           Map.entry("undo.may-harm", List.of(0, 1)),
