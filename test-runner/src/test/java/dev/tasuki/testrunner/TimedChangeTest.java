@@ -47,11 +47,15 @@ final class TimedChangeTest {
   @TempDir Path folder;
 
   private CaseResult play(boolean ready, String responders, String rest) {
+    return play(RUNBOOK, ready, responders, rest);
+  }
+
+  private CaseResult play(String runbook, boolean ready, String responders, String rest) {
     String test =
         "test: r\ncases: [{ name: it, answers: { scale: { changed: true, previous: 3 }, scale/undo/back: { changed: true }, before: { changed: true }, ready: { done: %s } }, responders: [%s], %s }]\n"
             .formatted(ready, responders, rest);
     RunbookTestFile file =
-        new WrittenFiles(folder).with("r.yaml", RUNBOOK).with("r.test.yaml", test).test();
+        new WrittenFiles(folder).with("r.yaml", runbook).with("r.test.yaml", test).test();
     assertThat(file.problems()).filteredOn(it -> it.severity() == Severity.ERROR).isEmpty();
     return RunbookTestRunner.play(file.runbook().orElseThrow(), file.cases(List.of()).getFirst());
   }
@@ -146,6 +150,19 @@ final class TimedChangeTest {
     assertThat(minutes(end)).isEqualTo(30);
     assertThat(end.result().english())
         .startsWith("taro ended the change early (sold out). Restored");
+  }
+
+  @Test
+  void anUndoThatCannotBeComparedRunsForTheReasonThatTheGateGives() {
+    String runbook =
+        RUNBOOK
+            .replace("up-to: 3h", "unchecked: Nobody else uses it.")
+            .replace("- id: back\n", "- id: back\n        target: prod-a\n");
+
+    CaseResult result =
+        play(runbook, true, APPROVE, "expect: { outcome: done, %s }".formatted(RESTORED));
+
+    assertThat(result.findings()).isEmpty();
   }
 
   @Test

@@ -147,7 +147,7 @@ public sealed interface Step {
 
     /** Of an {@code aws.call}: such as {@code ec2 StopInstances}. */
     public Optional<String> awsOperation() {
-      return action.equals("aws.call")
+      return action.equals("aws.call") && with.containsKey("operation")
           ? Optional.of(with.get("service") + " " + with.get("operation"))
           : Optional.empty();
     }

@@ -78,7 +78,6 @@ final class TimedChangesIT {
   /** Waits for a held step, checks why it is held, and answers. */
   private static void answer(String run, String why, WayOn way) {
     RunView view = runs.await(run, "asks", it -> it.state().ended() || !it.open().held().isEmpty());
-    System.out.println("SHOWN " + new Cli(sandbox, DemoPerson.HANAKO).say("show", run));
     assertThat(view.open().held()).as("%s", view).hasSize(1);
     HeldStep held = view.open().held().getFirst();
     assertThat(held.why()).contains(why);
@@ -88,7 +87,6 @@ final class TimedChangesIT {
 
   private static String lastLine(String run) {
     RunView end = runs.awaitEnd(run);
-    System.out.println("SHOWN " + new Cli(sandbox, DemoPerson.HANAKO).say("show", run));
     return end.shownState() + ": " + end.result().english();
   }
 
@@ -186,6 +184,22 @@ final class TimedChangesIT {
     answer(second, "it is still in effect", WayOn.SKIP);
     assertThat(lastLine(second)).startsWith(RunState.INCOMPLETE).contains("Not restored");
     assertThat(rules(edited)).contains("192.0.2.0/24");
+  }
+
+  @Test
+  void aRevocationWhoseAnswerIsLostIsAskedAbout() {
+    String group = securityGroup("lost");
+    String run = inEffect("night", group);
+    sandbox
+        .aws()
+        .play(
+            "faults: [{ operation: \"ec2:RevokeSecurityGroupIngress\", fault: lost-answer, times: 1 }]");
+
+    endNow(run);
+
+    answer(run, "Check that it is gone", WayOn.RETRY);
+    assertThat(lastLine(run)).startsWith("done");
+    assertThat(rules(group)).doesNotContain("192.0.2");
   }
 
   private static String securityGroup(String name) {

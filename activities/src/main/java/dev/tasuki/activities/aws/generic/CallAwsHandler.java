@@ -188,9 +188,7 @@ public final class CallAwsHandler implements PreparingHandler<Input, Object> {
       return new Outcome<>(RunbookAnswers.json(call, answer.fields(), requestIds), true);
     } catch (AwsError | NoAwsAnswer e) {
       if (e instanceof AwsError error && row.meansDone(error.code(), call.params())) {
-        if (lost.isEmpty()) {
-          refuseIfTimedUndo(call, attempt);
-        }
+        refuseIfTimedUndo(call, attempt);
         return new Outcome<>(RunbookAnswers.json(call, Map.of(), requestIds), lost.isPresent());
       }
       if (!(new AwsFailures().read(e).orElseThrow() instanceof TargetFailure.Unanswered)) {
@@ -200,7 +198,7 @@ public final class CallAwsHandler implements PreparingHandler<Input, Object> {
     }
   }
 
-  /** AWS answers alike whether somebody has removed a rule or has edited it, and left it open. */
+  /** AWS answers alike whether a rule was removed, also by a lost attempt, or only edited. */
   private static void refuseIfTimedUndo(AwsCall call, Attempt attempt) {
     if (ComparedValues.in(attempt.call()).isPresent()) {
       throw new RunbookException(
