@@ -6,6 +6,7 @@ import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.parts.ApprovedTime;
 import dev.tasuki.runs.view.parts.TimedChange;
 import dev.tasuki.workflows.interpreter.Interpreter;
+import dev.tasuki.workflows.interpreter.state.Purpose;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -118,11 +119,12 @@ final class TimedChecks {
                 request));
   }
 
-  /** Call it after each task of the clock. */
+  /** Call it after each task of the clock. A run keeps its locks until it has read its values. */
   void checkLocks(SimulatedExecution run) {
     Interpreter interpreter = run.interpreter();
     if (interpreter.memory().timed().filter(it -> it.onlyWaits()).isPresent()
-        && !interpreter.busy()) {
+        && !interpreter.busy()
+        && !interpreter.memory().pending.has(Purpose.VALUES_AGAIN)) {
       Invariant.TIME_IS_KEPT.require(
           interpreter.openItems().locks().isEmpty(),
           "a run keeps a lock while it waits for its time",
