@@ -27,7 +27,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
 
 /** The starter's API, as the person whose token it carries. Every failure is one clear message. */
-public final class Api {
+public final class Api implements AutoCloseable {
   private static final Duration CONNECT = Duration.ofSeconds(5);
   private static final Duration ANSWER = Duration.ofSeconds(40);
   private static final Duration UPLOAD = Duration.ofMinutes(5);
@@ -104,6 +104,7 @@ public final class Api {
     return exchange(request(path).GET().build()).body();
   }
 
+  @Override
   public void close() {
     client.shutdownNow();
   }

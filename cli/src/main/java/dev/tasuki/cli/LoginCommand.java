@@ -27,8 +27,8 @@ final class LoginCommand extends ServerCommand {
   @Override
   public ExitCode execute() throws IOException, InterruptedException {
     Path file =
-        (credentials != null
-                ? credentials
+        (connection.credentials != null
+                ? connection.credentials
                 : UserToken.defaultFile(
                     terminal(), terminal().configurationFile(Optional.empty()), base()))
             .toAbsolutePath();

@@ -5,9 +5,7 @@ import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.LocalTimes;
-import dev.tasuki.values.message.Text;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -20,8 +18,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** A command that talks to the starter. */
 public abstract class ServerCommand extends OutputCommand {
@@ -30,42 +27,17 @@ public abstract class ServerCommand extends OutputCommand {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm z", Locale.ENGLISH);
 
-  @Option(
-      names = "--server",
-      paramLabel = "URL",
-      description =
-          "The address of the starter. Default: TASUKI_SERVER, then " + DEFAULT_SERVER + ".")
-  @Nullable String server;
-
-  @Option(
-      names = "--credentials",
-      paramLabel = "FILE",
-      description =
-          "A token file that only its owner can read. Default: TASUKI_TOKEN, then secrets/credentials beside tasuki.yml if the starter is on this machine, then ~/.config/tasuki/credentials.")
-  @Nullable Path credentials;
+  @Mixin ServerOptions connection = new ServerOptions();
 
   private final List<Api> opened = new ArrayList<>();
 
   public final Api api() {
-    URI base = base();
-    UserToken token =
-        new UserToken(
-            terminal(),
-            Optional.ofNullable(credentials),
-            terminal().configurationFile(Optional.empty()),
-            base);
-    if (credentials == null && !token.exists()) {
-      throw wrongUsage("cli.token.none", token.source());
-    }
-    return api(base, token.read(), Optional.of(token.advice()));
+    opened.add(connection.open(this));
+    return opened.getLast();
   }
 
   final Api api(URI base, String token) {
-    return api(base, token, Optional.empty());
-  }
-
-  private Api api(URI base, String token, Optional<Text> advice) {
-    opened.add(new Api(base, token, advice, CommandOutbound.of(terminal()), language()));
+    opened.add(ServerOptions.open(terminal(), base, token, Optional.empty()));
     return opened.getLast();
   }
 
@@ -76,18 +48,7 @@ public abstract class ServerCommand extends OutputCommand {
   }
 
   final URI base() {
-    String address =
-        server != null ? server : terminal().variable("TASUKI_SERVER").orElse(DEFAULT_SERVER);
-    try {
-      URI base = new URI(address.endsWith("/") ? address : address + "/");
-      if (base.getHost() == null
-          || !("http".equals(base.getScheme()) || "https".equals(base.getScheme()))) {
-        throw wrongUsage("cli.server.invalid", address);
-      }
-      return base;
-    } catch (URISyntaxException e) {
-      throw new CliException(ExitCode.WRONG_USAGE, text("cli.server.invalid", address), e);
-    }
+    return connection.base(this);
   }
 
   /** Refuses a command that needs a reason and has none, before anything is sent. */
@@ -138,6 +99,8 @@ public abstract class ServerCommand extends OutputCommand {
 
   /** The options that a suggested command needs to reach the same starter as the same user. */
   public final String connectionOptions() {
+    String server = connection.server;
+    Path credentials = connection.credentials;
     return (server == null ? "" : " --server " + ShellWord.of(server))
         + (credentials == null ? "" : " --credentials " + ShellWord.of(credentials.toString()));
   }

@@ -38,6 +38,16 @@ class FileCommandsTest {
   }
 
   @Test
+  void newHasNoOutputFormatToIgnore() {
+    CommandRun run =
+        CommandRun.of(Map.of(), "new", "sample", "--output", "json", "--folder", folder.toString());
+
+    assertThat(run.code).isEqualTo(2);
+    assertThat(run.err).contains("--output");
+    assertThat(folder).isEmptyDirectory();
+  }
+
+  @Test
   void fmtChangesTheFileOnceAndCheckChangesNothing() throws IOException {
     begun("sample");
     Path file = folder.resolve("sample.yaml");

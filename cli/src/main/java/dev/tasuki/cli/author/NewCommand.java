@@ -3,8 +3,9 @@ package dev.tasuki.cli.author;
 import dev.tasuki.cli.Api;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
-import dev.tasuki.cli.ServerCommand;
+import dev.tasuki.cli.ServerOptions;
 import dev.tasuki.cli.ShellWord;
+import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.cli.plugin.PluginProject;
 import dev.tasuki.cli.repository.NewRepository;
 import dev.tasuki.cli.run.RunPaths;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -35,7 +37,9 @@ import picocli.CommandLine.Parameters;
       "Creates a runbook, a repository for runbooks, or a Java project.",
       "\"new ID\" writes a runbook, and \"new action NAME\" a Maven project."
     })
-public final class NewCommand extends ServerCommand {
+public final class NewCommand extends TerminalCommand {
+  @Mixin ServerOptions server = new ServerOptions();
+
   @Parameters(
       index = "0",
       arity = "0..1",
@@ -130,13 +134,14 @@ public final class NewCommand extends ServerCommand {
           ? copy(from.get(), id)
           : Map.of(id + ".yaml", RunbookSkeleton.runbook(id));
     }
-    Api api = api();
     String run = RunPaths.whole(fromRun.get());
-    return Map.of(
-        id + ".yaml",
-        new String(api.bytes(run + "/runbook?name=" + id), StandardCharsets.UTF_8),
-        id + ".test.yaml",
-        new String(api.bytes(run + "/runbook-test?name=" + id), StandardCharsets.UTF_8));
+    try (Api api = server.open(this)) {
+      return Map.of(
+          id + ".yaml",
+          new String(api.bytes(run + "/runbook?name=" + id), StandardCharsets.UTF_8),
+          id + ".test.yaml",
+          new String(api.bytes(run + "/runbook-test?name=" + id), StandardCharsets.UTF_8));
+    }
   }
 
   private void explainCopy(String shipped, String id) {

@@ -112,6 +112,21 @@ final class ParametersStayDataTest {
     assertThat(errors(FREE, script("${params.x}", text))).isEmpty();
   }
 
+  @Test
+  void aParameterThatStandsInForAnAnswerIsRefused() {
+    String form =
+        """
+        - id: values
+          when: params.x == ''
+          ask: { text: Which?, who: ["@sre"], fields: { x: { type: string } } }
+        """;
+
+    assertThat(errors(FREE, form + script("${steps.values.x.orValue(params.x)}", "sh -c \"$X\"")))
+        .singleElement()
+        .asString()
+        .contains(REFUSAL);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '¦',

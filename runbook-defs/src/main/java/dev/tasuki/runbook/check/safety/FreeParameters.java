@@ -20,6 +20,9 @@ record FreeParameters(Subject subject) {
           "(?:string\\()?(?:(params|vars)\\.\\??)?(\\w+)"
               + "(?:\\.(?:value|orValue|trim|join|split)\\((?:\"[^\"]*\"|'[^']*'|\\[])?\\))*\\)?");
 
+  /** What stands in for an absent value, such as the answer of a form that was not asked. */
+  private static final Pattern FALLBACK = Pattern.compile("[\\w.?]+\\.orValue\\((.+)\\)");
+
   /** The first that a template holds, or a list or map of templates. */
   Optional<String> in(Object templates, PlacedStep reader) {
     return References.expressionsIn(templates).stream()
@@ -30,7 +33,8 @@ record FreeParameters(Subject subject) {
   Optional<String> of(String expression, PlacedStep reader) {
     Matcher plain = PLAIN.matcher(expression.strip());
     if (!plain.matches()) {
-      return Optional.empty();
+      Matcher fallback = FALLBACK.matcher(expression.strip());
+      return fallback.matches() ? of(fallback.group(1), reader) : Optional.empty();
     }
     String name = plain.group(2);
     if (plain.group(1) == null) {
