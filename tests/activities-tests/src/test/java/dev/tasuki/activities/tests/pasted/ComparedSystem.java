@@ -7,9 +7,6 @@ interface ComparedSystem {
   /** Brings the starting state back, and returns the line with the ids that the system assigned. */
   String prepare(String line);
 
-  /** Runs the line in a shell, with the real program. */
-  void runForReal(String line);
-
   /** What it holds once it has come to rest, without what must differ between two runs. */
   List<String> holds();
 }

@@ -51,6 +51,7 @@ final class PastedLinesIT {
   @AutoClose private static ShopCluster cluster;
   @AutoClose private static ShopAccount account;
   @AutoClose private static StepsOnHandlers tasuki;
+  private static SealedShell shell;
 
   @BeforeAll
   static void start() throws IOException {
@@ -60,7 +61,8 @@ final class PastedLinesIT {
             NeededTool.fetch("a real Kubernetes control plane", ToolsCache::fetchKubernetes).get(),
             folder);
     account = new ShopAccount(cli, folder);
-    tasuki = new StepsOnHandlers(folder, cluster.kubeconfig, account.aws.url());
+    shell = new SealedShell(folder, cluster, account);
+    tasuki = new StepsOnHandlers(folder, cluster.kubeconfig, account.aws.url(), shell);
   }
 
   static String resource(String name) {
@@ -98,19 +100,15 @@ final class PastedLinesIT {
   @ParameterizedTest
   @MethodSource("lines")
   void tasukiLeavesWhatTheRealProgramLeaves(String line) {
-    List<Step.Action> steps = steps(line);
-    if (isScript(steps)) {
+    if (isScript(steps(line))) {
       assertThat(linesOf("blind.txt")).as("only a blind line may be a script").contains(line);
-      // The runner gives this text to a shell, and so to the real program.
-      assertThat(String.valueOf(steps.getFirst().with().get("script")).strip()).isEqualTo(line);
-      return;
     }
     ComparedSystem system = line.startsWith("aws") ? account : cluster;
     String forReal = prepared(system, line);
     List<String> before = system.holds();
     List<String> theirs;
     try {
-      system.runForReal(forReal);
+      shell.run(forReal);
     } finally {
       theirs = system.holds();
     }
@@ -130,7 +128,7 @@ final class PastedLinesIT {
   private static String prepared(ComparedSystem system, String line) {
     String assigned = system.prepare(line);
     if (line.startsWith(AFTER)) {
-      system.runForReal(line.substring(AFTER.length(), line.indexOf('\n')));
+      shell.run(line.substring(AFTER.length(), line.indexOf('\n')));
     }
     return assigned;
   }
@@ -155,6 +153,37 @@ final class PastedLinesIT {
     ComparedSystem system = line.startsWith("aws") ? account : cluster;
 
     assertThat(Json.write(tasuki.run(steps(system.prepare(line))))).contains(expected);
+  }
+
+  /** These commands only print settings, and send no request. */
+  @Test
+  void theProgramsOfTheRunnerKnowOnlyTheSystemsOfTheTest() {
+    String script =
+        """
+        kubectl config view -o jsonpath='{range .clusters[*]}{.cluster.server}{"\\n"}{end}'
+        printenv AWS_ENDPOINT_URL AWS_EC2_METADATA_DISABLED
+        env | cut -d= -f1 | grep -iE '^(AWS|KUBE)|proxy' | sort
+        """;
+
+    List<String> printed =
+        tasuki.run(steps(script)).stream()
+            .map(output -> Json.tree(output).getOrDefault("stdout", "").toString().strip())
+            .toList();
+
+    assertThat(printed.getFirst().lines())
+        .isNotEmpty()
+        .allMatch(server -> server.startsWith("https://127.0.0.1:"));
+    assertThat(printed.get(1).lines()).containsExactly(account.aws.url(), "true");
+    assertThat(printed.getLast().lines())
+        .containsExactly(
+            "AWS_ACCESS_KEY_ID",
+            "AWS_DEFAULT_REGION",
+            "AWS_EC2_METADATA_DISABLED",
+            "AWS_ENDPOINT_URL",
+            "AWS_MAX_ATTEMPTS",
+            "AWS_REGION",
+            "AWS_SECRET_ACCESS_KEY",
+            "KUBECONFIG");
   }
 
   @Test

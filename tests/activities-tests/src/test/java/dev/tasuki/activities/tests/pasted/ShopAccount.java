@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.processes.ChildProcess;
-import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.aws.AwsRequest;
 import dev.tasuki.sandbox.aws.FakeAws;
 import dev.tasuki.sandbox.aws.FakeAwsSetup;
@@ -33,8 +32,7 @@ final class ShopAccount implements ComparedSystem, AutoCloseable {
           "/AccessKey/AccessKeyId", "AKIAIOSFODNN7EXAMPLE");
 
   final FakeAws aws;
-  private final Path cli;
-  private final Path folder;
+  final Path cli;
   private final int port = Ports.free();
   private final ChildProcess moto;
   private final JsonNode services;
@@ -43,7 +41,6 @@ final class ShopAccount implements ComparedSystem, AutoCloseable {
 
   ShopAccount(Path cli, Path folder) throws IOException {
     this.cli = cli;
-    this.folder = folder;
     services = new YAMLMapper().readTree(PastedLinesIT.resource("account.yaml"));
     service = services.path("");
     moto = MotoServer.start(FakeAwsSetup.tools().python(), port, folder.resolve("moto.log"));
@@ -78,36 +75,6 @@ final class ShopAccount implements ComparedSystem, AutoCloseable {
         .flatMap(JsonNode::propertyStream)
         .map(call -> aws.call(call.getKey(), call.getValue().toString()))
         .toList();
-  }
-
-  /**
-   * The CLI gets nothing of this machine's settings, and knows no other address than the fake's.
-   */
-  @Override
-  public void runForReal(String line) {
-    ProcessBuilder shell = new ProcessBuilder("sh", "-c", line);
-    shell.environment().clear();
-    shell
-        .environment()
-        .putAll(
-            Map.of(
-                "PATH",
-                cli.getParent() + ":/usr/bin:/bin",
-                "HOME",
-                folder.toString(),
-                "AWS_ENDPOINT_URL",
-                aws.url(),
-                "AWS_REGION",
-                REGION,
-                "AWS_ACCESS_KEY_ID",
-                FakeAws.ACCOUNT,
-                "AWS_SECRET_ACCESS_KEY",
-                "unused",
-                "AWS_EC2_METADATA_DISABLED",
-                "true",
-                "AWS_MAX_ATTEMPTS",
-                "1"));
-    var _ = ProgramOutput.of(shell).ofSuccess();
   }
 
   @Override

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.processes.Await;
-import dev.tasuki.processes.ProgramOutput;
 import dev.tasuki.sandbox.controlplane.ControlPlane;
 import dev.tasuki.sandbox.controlplane.Logins;
 import dev.tasuki.sandbox.tools.KubernetesPrograms;
@@ -40,7 +39,7 @@ final class ShopCluster implements ComparedSystem, AutoCloseable {
       """;
 
   final Path kubeconfig;
-  private final Path kubectl;
+  final Path kubectl;
   private final ControlPlane plane;
   private final KubernetesClient client;
   private final Map<String, HasMetadata> manifests = new TreeMap<>();
@@ -108,16 +107,6 @@ final class ShopCluster implements ComparedSystem, AutoCloseable {
       client.apps().deployments().inNamespace("shop").withName("api").updateImage("shop/api:1.4.2");
     }
     return atRest();
-  }
-
-  @Override
-  public void runForReal(String line) {
-    ProcessBuilder shell = new ProcessBuilder("sh", "-c", line);
-    shell.environment().clear();
-    shell.environment().put("PATH", kubectl.getParent() + ":/usr/bin:/bin");
-    shell.environment().put("HOME", kubeconfig.resolveSibling("home").toString());
-    shell.environment().put("KUBECONFIG", kubeconfig.toString());
-    var _ = ProgramOutput.of(shell).ofSuccess();
   }
 
   @Override
