@@ -74,6 +74,7 @@ final class KeptStoriesTest {
           abort-at-a-finally-that-does-not-fit | raise a on, raise b on
           timed-change-and-a-held-verification | raise a on, open b on, undo b on, undo a on
           timed-change-and-an-unknown-outcome | raise a on, open b on, undo b on, undo a on
+          one-off-undo-meets-an-edit | raise a on, open b on, undo a on, undo b on
           timed-change-edited-meanwhile | raise a on, open b on, undo a on
           timed-change-with-unread-values | raise a on, open b on, lower a off
           """)

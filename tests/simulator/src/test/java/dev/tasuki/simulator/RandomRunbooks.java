@@ -146,7 +146,10 @@ final class RandomRunbooks {
     Where where = new Where(0, true, true, false, "a", Optional.empty());
     do {
       if (chance(50)) {
-        var _ = chance(70) ? read(add(steps, "read"), where) : poll(steps, where);
+        var _ =
+            chance(70)
+                ? read(add(steps, "read"), where).put("evidence", "The line")
+                : poll(steps, where);
       }
       ObjectNode step = add(steps, "change");
       if (chance(40)) {

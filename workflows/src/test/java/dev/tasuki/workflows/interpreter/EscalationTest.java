@@ -238,7 +238,7 @@ final class EscalationTest {
     return Copy.of(d).with("reason", reason).with("breakGlass", true).result();
   }
 
-  private static DecisionRecord typed(World world, String text) {
+  static DecisionRecord typed(World world, String text) {
     DecisionRecord d = world.decision(World.HANAKO, Verdict.APPROVE);
     return Copy.of(d).with("confirmation", text).result();
   }

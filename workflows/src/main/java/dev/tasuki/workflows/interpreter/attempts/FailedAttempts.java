@@ -126,9 +126,12 @@ final class FailedAttempts {
       atRest(node, failure);
       return;
     }
+    // Somebody's edit does not go away, and the responder is waiting for the remaining undos.
+    boolean metEdit =
+        failure.code() == RunbookError.TARGET_CONFLICT && node.unwinding() && run.tree.isOneOff();
     boolean repeatable =
         failure.code().category().passing()
-            || failure.code().category() == ErrorCategory.CONFLICT
+            || (failure.code().category() == ErrorCategory.CONFLICT && !metEdit)
             || failure.code() == RunbookError.FENCED
             || (failure.code() == RunbookError.CANCELLED && !cancelled);
     if (repeatable && staysUnreachable(node, failure)) {

@@ -1,6 +1,8 @@
 package dev.tasuki.workflows.interpreter.context;
 
+import dev.tasuki.catalogue.Risk;
 import dev.tasuki.protocol.pause.Standstill;
+import dev.tasuki.runbook.check.StepOrder;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PreviewLinks;
 import dev.tasuki.runs.signed.WayOn;
@@ -98,11 +100,32 @@ final class WaysOn {
   }
 
   /** Whether the step is an action that may be skipped or done manually. */
-  private static boolean mayBeMissing(Node node, Hold.Kind kind) {
+  private boolean mayBeMissing(Node node, Hold.Kind kind) {
     return (kind == Hold.Kind.STEP || kind == Hold.Kind.FREEZE)
         && !node.aside()
         && node.step instanceof Step.Action action
-        && action.evidence().isEmpty();
+        && (action.evidence().isEmpty() || isOnlyShown(node));
+  }
+
+  /**
+   * A pasted read has {@code evidence} so that its output is kept. A run can do without it, unless
+   * it is the last record before an irreversible change.
+   */
+  private boolean isOnlyShown(Node read) {
+    if (!run.tree.isOneOff() || run.tree.changes(read)) {
+      return false;
+    }
+    List<Node> later =
+        run.tree.body().stream().filter(it -> StepOrder.follows(it.placed, read.placed)).toList();
+    return later.stream()
+        .filter(it -> run.tree.changes(it) && run.tree.risk(it).atLeast(Risk.IRREVERSIBLE))
+        .allMatch(change -> later.stream().anyMatch(it -> recordsBefore(it, change)));
+  }
+
+  private static boolean recordsBefore(Node node, Node change) {
+    return node.step instanceof Step.Action action
+        && action.evidence().isPresent()
+        && StepOrder.surelyBefore(node.placed, change.placed);
   }
 
   /** Whether the change's gate, if it has one, has ever been approved. */
