@@ -1,6 +1,7 @@
 package dev.tasuki.protocol.oneoff;
 
 import dev.tasuki.catalogue.aws.CallAws;
+import dev.tasuki.catalogue.kubernetes.SetField;
 import dev.tasuki.catalogue.script.ReadScript;
 import dev.tasuki.catalogue.script.RunScript;
 import dev.tasuki.catalogue.script.ScriptFolder;
@@ -42,7 +43,10 @@ record AllowedCalls(OneOffRule rule, Map<String, Runner> runners, String step) {
         throw unlisted(service + " " + operation, "operations");
       }
     } else if (!rule.allowsAction(action)) {
-      throw unlisted(action, "actions");
+      RunbookException refusal = unlisted(action, "actions");
+      throw isUncordon(action, with)
+          ? OneOffBounds.refused(refusal.text().then(Optional.of(Text.of("one-off.uncordon"))))
+          : refusal;
     }
     // Even a masked preview says whether a guessed value is the present one.
     if (OneOffRule.REVEALING.containsKey(action) && "Secret".equals(with.get("kind"))) {
@@ -51,6 +55,12 @@ record AllowedCalls(OneOffRule rule, Map<String, Runner> runners, String step) {
     if (OneOffShape.texts(with).anyMatch(SECRET.asMatchPredicate())) {
       throw OneOffBounds.refused(Text.of("one-off.takes-secret", step));
     }
+  }
+
+  /** Whoever has listed {@code kubernetes.uncordon} expects it to allow such a line. */
+  private static boolean isUncordon(String action, SortedMap<String, Object> with) {
+    return action.equals(SetField.CONTRACT.name())
+        && "/spec/unschedulable".equals(with.get("field"));
   }
 
   private void checkScript(String action, SortedMap<String, Object> with) {

@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.policy.OneOffRule;
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateRequest;
@@ -27,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -147,6 +149,23 @@ class OneOffBoundsTest {
             () -> OneOffRunbook.of(bounds, Proposer.of(AIKO), PROD, READ, Locale.ENGLISH))
         .hasMessageContainingAll(
             "switched off", "policy.one-off", "who: [\"aiko\"], targets: [prod]");
+  }
+
+  @Test
+  void theRefusalOfAPastedUncordonSaysWhyTheActionOfThatNameIsNotEnough() throws IOException {
+    OneOffRule rule =
+        OneOffBounds.of(configuration(RULES.replace("kubernetes.*", "kubernetes.uncordon")))
+            .rules()
+            .getFirst();
+    AllowedCalls calls = new AllowedCalls(rule, Map.of(), "the line");
+
+    assertThatThrownBy(() ->
+            calls.check(
+                "kubernetes.set-field", new TreeMap<>(Map.of("field", "/spec/unschedulable"))))
+        .hasMessageContainingAll("needs \"kubernetes.set-field\"", "is not enough", "dangerous");
+    assertThatThrownBy(() ->
+            calls.check("kubernetes.set-field", new TreeMap<>(Map.of("field", "/spec/paused"))))
+        .hasMessageNotContaining("uncordon");
   }
 
   @Test
