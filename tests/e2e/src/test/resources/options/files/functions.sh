@@ -7,9 +7,10 @@ keep_run() {
   grep -o -E '[a-z_]+:prod-a:[a-z0-9]+' started | head -n 1 >run
 }
 
-# Prints the digest of that run's approval request, and fails if it has none yet.
+# Prints the digest of that run's approval request. If it has none yet, it shows the run and fails.
 digest() {
-  tasuki show "$(cat run)" --output json | python3 -c 'import json, sys; print(json.load(sys.stdin)["view"]["questions"][0]["digest"][7:19])'
+  tasuki show "$(cat run)" --output json | python3 -c 'import json, sys; print(json.load(sys.stdin)["view"]["questions"][0]["digest"][7:19])' ||
+    { tasuki show "$(cat run)" >&2 && false; }
 }
 
 journal_key() {

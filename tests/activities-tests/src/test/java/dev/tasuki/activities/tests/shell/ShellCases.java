@@ -419,13 +419,15 @@ abstract class ShellCases {
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs setsid")
   void theTimeLimitEndsTheDaemonOfAFailedChange() {
-    start(
-        DAEMON + "read x <begun; exit 1",
-        ScriptLaunch.Role.PREVIEWED_CHANGE,
-        Duration.ofSeconds(1));
+    place = place(withClock("supervise", shell("")));
+    startDaemon("", "exit 1");
+
+    await(() -> {
+      passAnHour();
+      return !isAlive("child");
+    });
 
     assertThat(end().state()).isIn(ended(1), new ScriptState.Stopped());
-    assertThat(isAlive("child")).isFalse();
   }
 
   @Test
@@ -637,7 +639,7 @@ abstract class ShellCases {
 
   @Test
   void aFileThatIsNotFetchedInTimeExpiresAndTheResultStays() throws IOException {
-    place = place(withClock(shell("")));
+    place = place(withClock("erase_in_time", shell("")));
     startWithSecrets(
         "cp \"$IN\" \"$TASUKI_FILES\"; echo \"$TASUKI_FILES/plan\"; echo kept >\"$OLD/report\"",
         Erasure.AFTER_A_WAIT);
@@ -656,7 +658,7 @@ abstract class ShellCases {
   @Test
   void aReservationThatIsFilledAndNeverStartedIsRevokedAndEmptied() throws IOException {
     ScriptLaunch script = withSecrets("touch \"$OLD/ran\"", Erasure.AFTER_A_WAIT);
-    ShellPlace lost = place(withClock(withoutStart()));
+    ShellPlace lost = place(withClock("erase_in_time", withoutStart()));
     assertFails(
         () -> lost.start(reservation, script, () -> {}), RunbookError.OUTCOME_UNKNOWN, "confirmed");
     assertThat(filesWithTheValue()).contains("/given/IN/plan", "/a.tfvars");
@@ -675,10 +677,10 @@ abstract class ShellCases {
     await(() -> succeeds("[ $(echo " + marker + ") -nt path ]"));
   }
 
-  /** The eraser's time is then the number in the file "clock", in hundredths of a second. */
-  private RemoteShell withClock(RemoteShell shell) {
+  /** The shell that runs this function reads its time from "clock", in hundredths of a second. */
+  private RemoteShell withClock(String function, RemoteShell shell) {
     sh("echo 0 >clock");
-    String call = "\nerase_in_time \"";
+    String call = "\n" + function + " \"";
     String clock = "\nread_uptime() { read -r _now <\"" + home.resolve("clock") + "\"; }";
     return (request, timeout, fence) ->
         shell.run(
@@ -686,8 +688,12 @@ abstract class ShellCases {
   }
 
   private boolean isEmptiedAnHourLater() {
-    sh("echo $(($(cat clock) + " + HOUR.toMillis() / 10 + ")) >later && mv later clock");
+    passAnHour();
     return filesWithTheValue().isEmpty();
+  }
+
+  private void passAnHour() {
+    sh("echo $(($(cat clock) + " + HOUR.toMillis() / 10 + ")) >later && mv later clock");
   }
 
   private RemoteShell withoutStart() {
